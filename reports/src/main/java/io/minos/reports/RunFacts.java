@@ -53,7 +53,8 @@ public record RunFacts(Map<String, Object> run, String directory) {
             Judge.FAIL_FAST, RunEnd.UNFINISHED, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT,
-            "skipReasons", "targetParameters", "repeatRate", "sweeps");
+            "skipReasons", "targetParameters", "targetSettings", "targetDoubt", "documentedWeaknesses",
+            "repeatRate", "sweeps");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 

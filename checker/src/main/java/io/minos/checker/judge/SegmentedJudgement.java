@@ -184,6 +184,10 @@ public final class SegmentedJudgement {
     }
 
     private void addFacts(int number, Judgement judgement) {
+        // Each segment has recorded all files that the nodes have used so far.
+        for (String fact : List.of("targetBuild", "finalTargetBuild", "mixedVersions")) {
+            Optional.ofNullable(judgement.run().get(fact)).ifPresent(value -> run.put(fact, value));
+        }
         if (judgement.run().get(Judge.RATE_REACHED) instanceof Number reached) {
             sumOfRates += reached.doubleValue();
             run.put(Judge.RATE_REACHED, Math.round(sumOfRates * 10 / number) / 10.0);

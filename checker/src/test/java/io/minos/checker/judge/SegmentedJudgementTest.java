@@ -71,6 +71,8 @@ class SegmentedJudgementTest {
         now[0] += number * 1_000_000L;
         recorder.record("0", "n1", Event.Type.OK, F.READ, new Action.Read("x", false, new Seen(new Kv("x", read))), null, null);
         end.recordIn(recorder);
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.BUILD,
+                new ObjectMapper().createObjectNode().put("targetBuild", "files until " + number), null, null);
         return History.of(events);
     }
 
@@ -83,6 +85,12 @@ class SegmentedJudgementTest {
         var whole = new SegmentedJudgement(all.get(0).run());
         all.forEach(history -> whole.add(history, JUDGE.judge(history, List.of(new LinearizableRegister(), new LongLivedKeys()))));
         return whole.judgement();
+    }
+
+    @Test
+    void the_build_has_the_files_that_the_nodes_used_until_the_last_segment() {
+        assertThat(judged(Stream.of(segment(1, 2, "1"), segment(2, 2, "1"))).run())
+                .containsEntry("targetBuild", "files until 2");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.CampaignPlan.Slot;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.internal.BuildMatch;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
@@ -99,6 +100,7 @@ final class Campaigns {
     /** A planned upgrade run has been done as planned whether it starts or ends on the candidate. */
     private boolean isOwn(Slot slot) {
         return slot.run().map(Provenance::new).filter(run -> run.plantedBug().isEmpty())
-                .filter(run -> run.candidate().equals(candidate) || run.initial().equals(candidate)).isPresent();
+                .filter(run -> run.candidate().equals(candidate) ? BuildMatch.in(run.facts()).objection().isEmpty()
+                        : run.initial().equals(candidate)).isPresent();
     }
 }

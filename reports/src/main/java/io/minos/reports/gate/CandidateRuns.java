@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.RunLimits;
+import io.minos.reports.internal.BuildMatch;
 import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
@@ -44,7 +45,8 @@ final class CandidateRuns {
         this.all = all;
         this.own = all.stream().filter(run -> isOwn(run.provenance())).toList();
         for (WeighedRun run : own) {
-            run.provenance().buildDoubt().or(() -> age(run.provenance(), limits, now))
+            Optional<String> settings = Optional.of(run.match().otherSettings()).filter(why -> !why.isEmpty());
+            run.provenance().buildDoubt().or(() -> settings).or(() -> age(run.provenance(), limits, now))
                     .or(() -> length(run, limits, names)).ifPresent(why -> excluded.put(run, why));
         }
         this.undecided = own.stream().filter(run -> !run.decided() && !excluded.containsKey(run)).toList();
@@ -92,7 +94,8 @@ final class CandidateRuns {
     }
 
     boolean isOwn(Provenance run) {
-        return run.plantedBug().isEmpty() && !run.isMixed() && run.candidate().equals(candidate);
+        return run.plantedBug().isEmpty() && !run.isMixed() && run.candidate().equals(candidate)
+                && BuildMatch.in(run.facts()).objection().isEmpty();
     }
 
     /** Returns the runs in which the candidate's program has or may have taken part. */
@@ -116,6 +119,11 @@ final class CandidateRuns {
         if (!build.equals(run.initial())) {
             passed.remove(build.version());
         }
+        Optional<Set<String>> compared = BuildMatch.in(run.facts()).mayBeOf();
+        if (compared.isPresent() && own.stream().anyMatch(each -> each.match().mayBeOf().isPresent())) {
+            return compared.get().contains(candidate.sha256())
+                    || (build.store().equals(candidate.store()) && passed.contains(candidate.version()));
+        }
         boolean unidentified = build.version().isEmpty() && (build.sha256().isEmpty() || candidate.sha256().isEmpty());
         return mayBe(build) || mayBe(run.initial()) || build.store().isEmpty() || sharesDeclaredFiles(run)
                 || (build.store().equals(candidate.store())
@@ -125,8 +133,7 @@ final class CandidateRuns {
     /** A run that was interrupted, is older or saw only a part of its build cannot be told from the candidate's. */
     private boolean sharesDeclaredFiles(Provenance run) {
         boolean sawWholeBuild = run.facts().containsKey(Provenance.BUILD) && run.buildDoubt().isEmpty();
-        return !sawWholeBuild && run.fact(Provenance.NOT_CANDIDATE).isEmpty()
-                && run.candidate().name().equals(candidate.name())
+        return !sawWholeBuild && run.candidate().name().equals(candidate.name())
                 && own.stream().anyMatch(each -> each.provenance().declaredSha256().equals(run.declaredSha256()));
     }
 

@@ -2,7 +2,6 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Units;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,17 +35,6 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
         waivers = List.copyOf(waivers);
         candidates = List.copyOf(candidates);
         runs = List.copyOf(runs);
-    }
-
-    /** Creates a decision that does not group its violations. */
-    public Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean,
-            List<CandidateSummary> candidates, List<ListedRun> runs) {
-        this(policy, day, findings, waivers, clean, candidates, runs, Triage.of(Map.of(), Baseline.NONE));
-    }
-
-    /** Without candidates and runs. */
-    public Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean) {
-        this(policy, day, findings, waivers, clean, List.of(), List.of());
     }
 
     /** VALID: it ships; INVALID: it does not; UNKNOWN: there is not enough evidence. The exit codes are the same. */
@@ -89,11 +76,15 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
 
     /** Returns the bugs that keep the release back. Without waivers, those that the store's profile knows do so too. */
     public List<Triage.Item> blockingBugs() {
-        return waivers.isEmpty() ? triage.all() : triage.fresh();
+        return !waivesBugs() ? triage.all() : triage.fresh();
     }
 
     public List<Triage.Item> waivedBugs() {
-        return waivers.isEmpty() ? List.of() : triage.known();
+        return waivesBugs() ? triage.known() : List.of();
+    }
+
+    private boolean waivesBugs() {
+        return waivers.stream().anyMatch(use -> use.waiver().doubt().isEmpty());
     }
 
     /** Returns the findings that keep the release back, and that {@link #blockingBugs} do not stand for. */
@@ -102,7 +93,7 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
         return reasons().stream().filter(finding -> !hasBugs || !finding.isViolation()).toList();
     }
 
-    /** Returns the findings that demand nothing, and say why a SHIP is worth less. */
+    /** Returns the doubts that the policy waives, which say why a SHIP is worth less. */
     public List<Finding> caveats() {
         return findings.stream().filter(Finding::isCaveat).toList();
     }
@@ -140,8 +131,10 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
         List<String> gists = otherReasons().stream().filter(finding -> finding.verdict() == verdict())
                 .map(Finding::gist).distinct().toList();
         return switch (verdict()) {
-            case VALID -> restsOnWaivers() ? "The runs of " + names + " meet the policy only because bugs are waived"
-                    + clauses(titles(waivedBugs()))
+            case VALID -> restsOnWaivers() ? "The runs of " + names + " meet the policy only because "
+                    + (caveats().isEmpty() ? "bugs" : waivedBugs().isEmpty() ? "doubts" : "bugs and doubts")
+                    + " are waived" + clauses(Stream.concat(titles(waivedBugs()).stream(),
+                            caveats().stream().map(Finding::gist).distinct()).toList())
                     : "No run found a bug in " + names + ", and the runs meet all that the policy demands.";
             case INVALID -> (candidates.size() == 1 ? names : "This release") + " failed its tests"
                     + clauses(Stream.concat(titles(blockingBugs()).stream(), gists.stream()).toList());

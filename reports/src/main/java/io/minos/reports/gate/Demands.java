@@ -2,7 +2,6 @@ package io.minos.reports.gate;
 
 import static java.util.stream.Collectors.joining;
 
-import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Fingerprint;
@@ -11,10 +10,10 @@ import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.gate.Policy.Bugs;
-import io.minos.reports.internal.PlanText;
 import io.minos.reports.internal.RunBacking;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.plot.Units;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
@@ -65,10 +64,7 @@ final class Demands {
         undecided();
         harnessFailures();
         toConfirm();
-        departures();
-        weakerPromises();
-        lostWrites();
-        degraded();
+        settings();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
         findings.addAll(policy.hunt().findings(runs, evidence.campaigns()));
@@ -154,38 +150,14 @@ final class Demands {
                         + Units.count(runs.own().size() + unreadable().size(), "run") + ".", excluded));
     }
 
-    /** A SHIP must say that it rests on less than linearizability. */
-    private void weakerPromises() {
-        List<Place> places = counted.stream().flatMap(run -> Stream.ofNullable(
-                run.run().judgement().run().get(Judge.WEAKER_PROMISES)).map(weaker -> run.place(weaker.toString())))
-                .toList();
-        if (!places.isEmpty()) {
-            findings.add(new Finding("promises", "", Verdict.VALID, "The store states weaker guarantees in "
-                    + Units.count(places.size(), "counted run") + ", and was checked against those. To demand more, name "
-                    + "linearizable-register or linearizable-txn in the policy's checks.", places));
-        }
-    }
-
-    /** A SHIP must say that the store lost data. */
-    private void lostWrites() {
-        List<Place> places = counted.stream().flatMap(run -> run.run().judgement().checksWithLostWrites().stream().limit(1)
-                .map(check -> run.place(check.check() + ": " + Units.count(check.lostWriteCount(), "lost write")))).toList();
-        if (!places.isEmpty() && policy.allowsLostWrites()) {
-            findings.add(new Finding("lostWrites", "", Verdict.VALID, "The store lost writes in "
-                    + Units.count(places.size(), "counted run") + ", which its guarantees and the policy allow.", places));
-        }
-    }
-
-    /** A SHIP must say that the store stayed much worse after a fault. */
-    private void degraded() {
-        List<Place> places = counted.stream().flatMap(run -> Stream.ofNullable(run.run().judgement().availability().service())
-                .flatMap(service -> service.degradation().stream()).map(run::place)).toList();
-        if (!places.isEmpty()) {
-            findings.add(new Finding("degraded", "", Verdict.VALID,
-                    "The store stayed much slower or less reliable after its faults in "
-                    + Units.count(places.size(), "counted run")
-                    + ". To make that a violation, set limits.after in the scenario.",
-                    places));
+    /** A setting can switch a bug on, so a run must have used exactly those that ship. */
+    private void settings() {
+        for (String wanted : runs.own().stream().flatMap(run -> run.match().wanted().stream()).distinct().toList()) {
+            if (!counted.isEmpty() && counted.stream().noneMatch(run -> run.match().met().contains(wanted))) {
+                findings.add(new Finding("settings", "", Verdict.UNKNOWN, "No counted run tested the store with "
+                        + wanted + ", and no others. Test those, or give --candidate a scenario or suite file with "
+                        + "the settings that ship."));
+            }
         }
     }
 
@@ -215,18 +187,6 @@ final class Demands {
             findings.add(new Finding("toConfirm", "", Verdict.UNKNOWN, "A node exited or hung in "
                     + Units.count(runsOf(places), "run") + ", and that may be a bug."
                     + " Read the logs, and remove such a run only if the store was not the cause.", places));
-        }
-    }
-
-    private void departures() {
-        List<Place> places = new ArrayList<>();
-        counted.forEach(run -> PlanAccount.in(run.run().judgement().run())
-                .map(account -> String.join(" ", new PlanText(account).shortfalls())).filter(text -> !text.isEmpty())
-                .ifPresent(text -> places.add(run.place(text))));
-        if (!places.isEmpty()) {
-            findings.add(new Finding("plan", "", Verdict.VALID, "The load or the faults of "
-                    + Units.count(places.size(), "run")
-                    + " did not go as planned, and the totals count only what happened.", places));
         }
     }
 
@@ -286,23 +246,17 @@ final class Demands {
 
     /** Says how far the results of the counted runs were confirmed from their histories. */
     private void backing() {
-        Map<RunBacking, List<Place>> places = new EnumMap<>(RunBacking.class);
-        for (WeighedRun run : counted) {
-            if (run.run().judgement().run().get(RunBacking.FACT) instanceof RunBacking backing) {
-                places.computeIfAbsent(backing, absent -> new ArrayList<>()).add(run.place(""));
-            }
-        }
+        Map<RunBacking, String> wording = new EnumMap<>(Map.of(
+                RunBacking.CERTIFICATE, "The verifier accepted the certificates of %s again.",
+                RunBacking.HISTORY, "Minos judged the histories of %s again.",
+                RunBacking.PRUNED, "The results of %s are those that a hunt got before it deleted their histories."));
         List<String> sentences = new ArrayList<>();
-        places.forEach((backing, some) -> sentences.add(switch (backing) {
-            case CERTIFICATE -> "The verifier accepted the certificates of " + Units.count(some.size(), "run") + " again.";
-            case HISTORY -> "Minos judged the histories of " + Units.count(some.size(), "run") + " again.";
-            case RESULT_ALONE -> "No history was kept of " + Units.count(some.size(), "run") + ", so the stored results count unverified.";
-            case IMPORTED -> "Another tool recorded " + Units.count(some.size(), "run")
-                    + ", so the stored results count unverified.";
-        }));
+        wording.forEach((backing, sentence) -> {
+            long count = counted.stream().filter(run -> run.backing() == backing).count();
+            if (count > 0) sentences.add(sentence.replace("%s", Units.count(count, "run")));
+        });
         if (sentences.isEmpty()) return;
-        findings.add(new Finding("certificates", "", Verdict.VALID, String.join(" ", sentences),
-                places.getOrDefault(RunBacking.RESULT_ALONE, List.of())));
+        findings.add(new Finding("certificates", "", Verdict.VALID, String.join(" ", sentences)));
     }
 
     /** A check that found a violation, even a waived one, has proved nothing. */

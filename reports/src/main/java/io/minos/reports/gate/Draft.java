@@ -12,6 +12,7 @@ import io.minos.reports.gate.Policy.RunLimits;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.runs.Violation;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A policy to begin with, which the next campaign of the same suite meets, also on the next build. What the suite
@@ -42,9 +44,10 @@ import java.util.function.Function;
  * @param candidates the builds that it was drafted from; none if no run counts
  * @param warnings sentences on why it may demand less than its user expects
  * @param findings the bugs that the violations belong to
+ * @param doubts that the runs raise, and that somebody may want to waive
  */
 public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates, List<String> warnings,
-        List<RunFinding> findings) {
+        List<RunFinding> findings, List<Doubt> doubts) {
     /** Amounts may fall to a half, and outages may double. */
     private static final int ROOM = 2;
     /** An election that needs a second round can take several times as long as all that a few runs saw. */
@@ -59,14 +62,6 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     private static final RunLimits ANY_LENGTH =
             new RunLimits(Optional.empty(), Map.of(RunLimits.EVERY_SCENARIO, Duration.ZERO));
 
-    public Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates) {
-        this(policy, violations, candidates, List.of(), List.of());
-    }
-
-    public Draft(Policy policy, List<Fingerprint> violations) {
-        this(policy, violations, List.of());
-    }
-
     public static Draft of(RecordedRuns runs) {
         return of(new Evidence(runs, List.of(), List.of(), Map.of()), List.of());
     }
@@ -74,7 +69,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     /** @param picks the builds to draft from; without any, the one that was tested last of each release line */
     public static Draft of(Evidence evidence, List<CandidatePattern> picks) {
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
-        List<WeighedRun> weighed = WeighedRun.all(evidence.runs().runs(), Waivers.NONE, false);
+        List<WeighedRun> weighed = WeighedRun.all(evidence.runs().runs(), Waivers.NONE, true);
         List<CandidateRuns> candidates = candidates(evidence, weighed, picks, names);
         List<WeighedRun> all = candidates.stream().flatMap(runs -> runs.counted().stream()).toList();
         Function<WeighedRun, String> scenario = run -> HuntDemand.isDrawn(run) ? HuntDemand.RULE
@@ -108,7 +103,9 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
                 warnings(evidence, candidates, policy, setAside(evidence, weighed, counting, names)),
                 candidates.stream()
                         .flatMap(runs -> runs.ownWithStates().stream())
-                        .flatMap(run -> run.findings().stream()).toList());
+                        .flatMap(run -> run.findings().stream()).toList(),
+                Stream.of(Doubt.values()).filter(doubt -> counting.stream().anyMatch(runs -> !doubt.places(
+                        new Doubt.Grounds(runs, policy, evidence, picks, Instant.EPOCH)).isEmpty())).toList());
     }
 
     /** Says which runs the draft does not rest on. A run that repeats a seed adds no demand anyway. */

@@ -2,7 +2,6 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,8 +19,6 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
     public static final String RUNS = "runs";
 
     private static final int RUNS_MAX = 5;
-    /** These rules demand nothing. They say why a SHIP is worth less. */
-    private static final Set<String> CAVEATS = Set.of("plan", "promises", "lostWrites", "degraded");
 
     /**
      * How a rule reads to somebody who has not seen the policy.
@@ -70,8 +67,13 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
         return (rule + " " + subject).strip() + (target.isEmpty() ? "" : " on " + target);
     }
 
+    boolean isDoubt() {
+        return rule.equals(Doubt.RULE);
+    }
+
+    /** Returns whether it is a doubt that the policy waives. */
     boolean isCaveat() {
-        return verdict == Verdict.VALID && CAVEATS.contains(rule);
+        return verdict == Verdict.VALID && isDoubt();
     }
 
     /** Returns a heading in plain words. */
@@ -91,7 +93,8 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
             case VIOLATIONS -> new Words("Violations %s", "a guarantee was violated");
             case RUNS -> new Words("Runs that count", "no run counts as evidence");
             case "candidate" -> new Words("Build %s", "it is unclear which build was tested");
-            case "parameters" -> new Words("Parameters of %s", "no run tested the values of its parameters that ship");
+            case "settings" -> new Words("Settings", "no run tested the settings that ship");
+            case Doubt.RULE -> new Words("Doubt %s", Doubt.of(subject).gist());
             case "targets" -> new Words("Store %s", "a required store has too few runs");
             case "directories" -> new Words("Results", "results are missing");
             case "campaign" -> new Words("Planned runs", "planned runs are missing");

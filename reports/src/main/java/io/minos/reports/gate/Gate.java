@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.Waiver;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import java.time.Clock;
@@ -44,19 +45,25 @@ public final class Gate {
         for (CandidateRuns candidate : candidates) {
             String target = several ? selection.candidates().getOrDefault(candidate.candidate(), "") : "";
             Demands.findings(policy, evidence, candidate, today).forEach(finding -> findings.add(finding.of(target)));
+            Doubt.findings(new Doubt.Grounds(candidate, policy, evidence, picks, now), today)
+                    .forEach(finding -> findings.add(finding.of(target)));
         }
         List<CandidateSummary> summaries = candidates.stream()
-                .map(candidate -> CandidateSummary.of(candidate, policy, evidence, picks, now)).toList();
+                .map(candidate -> CandidateSummary.of(candidate, policy, evidence)).toList();
         Sensitivity clean = summaries.stream().map(CandidateSummary::clean)
                 .min(Comparator.comparingLong(Sensitivity::runs)).orElse(new Sensitivity(0));
         List<WaiverUse> waivers = policy.waivers().stream()
-                .map(waiver -> WaiverUse.of(waiver, today, runsWith(waiver, candidates))).toList();
+                .map(waiver -> WaiverUse.of(waiver, today, runsWith(waiver, candidates, findings))).toList();
         return new Decision(policy.name(), today, findings, waivers, clean, summaries,
                 ListedRun.all(runs, evidence.runs(), candidates, names),
                 inForce.triage(candidates.stream().flatMap(candidate -> candidate.ownWithStates().stream()).toList()));
     }
 
-    private static int runsWith(Waiver waiver, List<CandidateRuns> candidates) {
+    private static int runsWith(Waiver waiver, List<CandidateRuns> candidates, List<Finding> findings) {
+        if (!waiver.doubt().isEmpty()) {
+            return findings.stream().filter(finding -> finding.isDoubt() && finding.subject().equals(waiver.doubt()))
+                    .mapToInt(finding -> finding.places().size()).sum();
+        }
         return (int) candidates.stream().flatMap(CandidateRuns::involved).filter(run -> Waivers.concerns(waiver, run))
                 .map(run -> WeighedRun.recordingOf(run.run().directory())).distinct().count();
     }

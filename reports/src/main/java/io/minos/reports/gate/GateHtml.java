@@ -130,15 +130,10 @@ final class GateHtml {
     }
 
     private void limits() {
-        if (decision.candidates().isEmpty() || (decision.rareBugs().isEmpty() && decision.caveats().isEmpty()
-                && decision.candidates().stream().allMatch(summary -> summary.notes().isEmpty()))) {
+        if (decision.candidates().isEmpty() || (decision.rareBugs().isEmpty() && decision.caveats().isEmpty())) {
             return;
         }
         page.open("section").leaf("h2", "Limits of this evidence");
-        for (CandidateSummary summary : decision.candidates()) {
-            String prefix = decision.candidates().size() > 1 ? summary.candidate().id() + ": " : "";
-            summary.notes().forEach(note -> page.leaf("p", prefix + note, "class", "caveat"));
-        }
         for (Finding caveat : decision.caveats()) {
             page.open("div", "class", "caveat")
                     .text((caveat.target().isEmpty() ? "" : caveat.target() + ": ") + caveat.says());

@@ -23,20 +23,21 @@ final class GateJson {
                 "policy", decision.policy(),
                 "day", decision.day().toString(),
                 "cleanRuns", decision.clean().runs(),
-                "candidates", decision.candidates().stream().map(GateJson::candidate).toList(),
+                "candidates", decision.candidates().stream().map(summary -> candidate(summary, decision)).toList(),
                 "triage", TriageJson.of(decision.triage()),
                 "findings", decision.findings(),
                 "waivers", decision.waivers().stream().map(GateJson::waiver).toList(),
                 "runs", decision.runs().stream().map(GateJson::run).toList()));
     }
 
-    private static Map<String, Object> candidate(CandidateSummary summary) {
+    private static Map<String, Object> candidate(CandidateSummary summary, Decision decision) {
         Map<String, Object> candidate = object("store", summary.candidate().store(),
                 "version", summary.candidate().version(), "sha256", summary.candidate().sha256());
         summary.tested().ifPresent(period -> candidate.putAll(
                 object("firstStarted", period.first().toString(), "lastStarted", period.last().toString())));
         candidate.putAll(object("countedRuns", summary.coverage().runs(), "cleanRuns", summary.clean().runs(),
-                "notes", summary.notes(), "coverage", summary.coverage().rows()));
+                "notes", decision.caveats().stream().map(Finding::says).distinct().toList(),
+                "coverage", summary.coverage().rows()));
         return candidate;
     }
 
@@ -52,6 +53,6 @@ final class GateJson {
     private static Map<String, Object> waiver(WaiverUse use) {
         return object("fingerprint", use.waiver().fingerprint(), "reason", use.waiver().reason(), "owner", use.waiver().owner(), "until", use.waiver().lastDay(),
                 "state", use.state().name().toLowerCase(Locale.ROOT).replace('_', '-'), "runs", use.runs(), "matching", use.waiver().matching(),
-                "finding", use.waiver().finding());
+                "finding", use.waiver().finding(), "doubt", use.waiver().doubt());
     }
 }

@@ -37,7 +37,7 @@ final class GateMarkdown {
         if (!decision.uncounted().isEmpty()) {
             line("\n" + decision.uncounted());
         }
-        decision.caveats().forEach(caveat -> line("\nNote: " + escaped(caveat.text())));
+        decision.caveats().forEach(caveat -> line("\nWaived: " + escaped(caveat.text())));
         waivers("Waivers without effect",
                 decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
         List<Finding> violations = decision.findings().stream().filter(Finding::isViolation).toList();
@@ -77,7 +77,6 @@ final class GateMarkdown {
         line("- SHA-256 of " + (summary.files().isEmpty() ? "its program" : escaped(summary.files())) + ": "
                 + (sha256.isEmpty() ? "not recorded" : Summary.code(sha256)));
         line("- Tested: " + summary.testedText());
-        summary.notes().forEach(note -> line("- Note: " + escaped(note)));
     }
 
     /** Markdown cannot turn a heading upright, so the scenarios, which are fewer, are the columns. */

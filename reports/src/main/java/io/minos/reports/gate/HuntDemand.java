@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Units;
+import io.minos.reports.runs.RecordedRun;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +30,20 @@ public record HuntDemand(long runs, Duration load, OptionalDouble unknownPercent
     /** Every drawn scenario has this name. */
     private static final String SCENARIO = "hunt";
 
+    public static boolean isDrawn(RecordedRun run) {
+        return run.scenario().equals(SCENARIO);
+    }
+
     static boolean isDrawn(WeighedRun run) {
-        return run.run().scenario().equals(SCENARIO);
+        return isDrawn(run.run());
+    }
+
+    /** Returns the values of each hunt's {@code --set}, by the identities of its runs. */
+    public static Map<String, String> setOptions(List<CampaignPlan> hunts) {
+        Map<String, String> settings = new HashMap<>();
+        hunts.forEach(hunt -> hunt.runs().forEach(slot ->
+                slot.run().ifPresent(run -> settings.put(run.identity(), hunt.set()))));
+        return settings;
     }
 
     /** A replay, with whichever seed, and a shrunk copy of a drawn run add nothing to a hunt. */
@@ -52,9 +65,7 @@ public record HuntDemand(long runs, Duration load, OptionalDouble unknownPercent
 
     /** Groups the distinct drawn runs by their hunts' {@code --set}, since each value makes another store to test. */
     static Map<String, List<WeighedRun>> bySettings(List<WeighedRun> runs, List<CampaignPlan> hunts) {
-        Map<String, String> settings = new HashMap<>();
-        hunts.forEach(hunt -> hunt.runs().forEach(slot ->
-                slot.run().ifPresent(run -> settings.put(run.identity(), hunt.set()))));
+        Map<String, String> settings = setOptions(hunts);
         return runs.stream().filter(HuntDemand::isDrawn).collect(Collectors.groupingBy(
                 run -> settings.getOrDefault(run.run().identity(), ""), TreeMap::new,
                 Collectors.collectingAndThen(Collectors.toList(), HuntDemand::distinct)));

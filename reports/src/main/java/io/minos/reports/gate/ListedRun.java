@@ -1,6 +1,7 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.BuildMatch;
 import io.minos.reports.internal.SweepTally;
 import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
@@ -82,11 +83,10 @@ public record ListedRun(String directory, String build, String scenario, String 
         if (run.isMixed()) {
             return run.buildDoubt().orElse("Its nodes ran different builds when the load ended.");
         }
-        boolean isUndecided = run.candidate().sha256().isEmpty() && !run.fact(Provenance.NOT_CANDIDATE).isEmpty();
-        String build = (run.upgradedTo().isEmpty() ? "It tested " : "It ended on ")
-                + (isUndecided ? run.candidate().name() : run.candidate().id());
-        return (build + (candidates.isEmpty() || isUndecided ? ". " : ", another build. ") + run.fact(Provenance.NOT_CANDIDATE))
-                .strip();
+        BuildMatch match = BuildMatch.in(run.facts());
+        boolean isUndecided = candidates.stream().anyMatch(candidate -> candidate.isInvolved(run));
+        return ((run.upgradedTo().isEmpty() ? "It tested " : "It ended on ") + run.candidate().id()
+                + (candidates.isEmpty() || isUndecided ? ". " : ", another build. ") + match.objection()).strip();
     }
 
     private static String remarks(WeighedRun weighed, ScenarioNames names) {

@@ -3,6 +3,7 @@ package io.minos.reports.gate;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.runs.CandidatePattern;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -150,7 +151,7 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
     public record Bugs(long oneRunIn, double confidence) {}
 
     /**
-     * A violation that is known and does not hold up the release.
+     * A violation or a doubt that is known and does not hold up the release.
      *
      * @param until its last day
      * @param matching the text that a violation's summary must contain; empty: the waiver covers the whole fingerprint
@@ -158,15 +159,19 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
      *     fingerprint. With an id, all parts of the fingerprint are {@code none}.
      * @param store the only store for which the finding is waived; empty for all
      * @param with the consequences that are waived with the finding
+     * @param doubt the name of the {@link Doubt} that it covers; empty if it covers a violation
      */
     public record Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching,
-            String finding, String store, List<String> with) {
+            String finding, String store, List<String> with, String doubt) {
+        private static final Fingerprint NO_FINGERPRINT =
+                new Fingerprint(Fingerprint.NONE, Fingerprint.NONE, Fingerprint.NONE);
+
         public Waiver {
             with = List.copyOf(with);
         }
 
         public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching) {
-            this(fingerprint, reason, owner, until, matching, "", "", List.of());
+            this(fingerprint, reason, owner, until, matching, "", "", List.of(), "");
         }
 
         public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until) {
@@ -175,9 +180,13 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
         /** Returns the waiver that covers what an entry of a baseline accepts. */
         public static Waiver of(Baseline.Accepted entry, String owner) {
-            return new Waiver(new Fingerprint(Fingerprint.NONE, Fingerprint.NONE, Fingerprint.NONE), entry.reason(),
-                    owner, entry.until().isEmpty() ? LocalDate.MAX : LocalDate.parse(entry.until()), "",
-                    entry.finding(), entry.store(), entry.with());
+            return new Waiver(NO_FINGERPRINT, entry.reason(), owner,
+                    entry.until().isEmpty() ? LocalDate.MAX : LocalDate.parse(entry.until()), "",
+                    entry.finding(), entry.store(), entry.with(), "");
+        }
+
+        public static Waiver of(Doubt doubt, String reason, String owner, LocalDate until) {
+            return new Waiver(NO_FINGERPRINT, reason, owner, until, "", "", "", List.of(), doubt.text());
         }
 
         Baseline.Accepted entry() {
@@ -191,7 +200,7 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
         /** Returns what it covers, for a reader. */
         public String subject() {
-            return !finding.isEmpty() ? finding
+            return !doubt.isEmpty() ? "doubt " + doubt : !finding.isEmpty() ? finding
                     : fingerprint + (matching.isEmpty() ? "" : " matching \"" + matching + "\"");
         }
     }

@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.BuildMatch;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import java.time.Instant;
@@ -26,7 +28,6 @@ final class Selection {
 
     private final List<Candidate> builds;
     private final List<CandidatePattern> picks;
-    private final Optional<String> severalFiles;
     /** Why the last run that was compared with a candidate's files, or that saw its build change, is no evidence. */
     private final Optional<String> objection;
     private final boolean comparedFiles;
@@ -43,15 +44,14 @@ final class Selection {
                 .anyMatch(pattern -> pattern.name().regionMatches(true, 0, SIMULATOR, 0, SIMULATOR.length()));
         this.builds = runs.stream().map(Provenance::new)
                 .filter(run -> run.plantedBug().isEmpty() && !run.isMixed() && (simulator || !run.isSimulated()))
+                .filter(run -> objection(run).isEmpty())
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
                 .map(Provenance::candidate).distinct().toList();
         this.picks = picks;
-        this.severalFiles = runs.stream().filter(run -> run.fact(Provenance.BUILD).isEmpty())
-                .map(run -> run.fact(Provenance.FILES)).filter(files -> files.contains(", ")).findFirst();
         this.objection = runs.stream().filter(run -> !objection(new Provenance(run)).isEmpty())
                 .max(Comparator.comparing(run -> new Provenance(run).started().orElse(Instant.MIN)))
                 .map(run -> " The run in " + run.directory() + " is no evidence: " + objection(new Provenance(run)));
-        this.comparedFiles = runs.stream().anyMatch(run -> !run.fact(Provenance.NOT_CANDIDATE).isEmpty());
+        this.comparedFiles = runs.stream().anyMatch(run -> !BuildMatch.in(run.judgement().run()).objection().isEmpty());
         List<CandidatePattern> all = wanted.isEmpty() ? List.of(CandidatePattern.ANY) : wanted;
         picks.forEach(pick -> check(pick, all));
         if (findings.isEmpty()) {
@@ -95,7 +95,8 @@ final class Selection {
             if (target.equals(CandidatePattern.ANY)) {
                 missing(Finding.RUNS, "", whatThereIs() + objection.orElse(""));
             } else {
-                missing("targets", target.toString(), "No run tested this target. " + whatThereIs());
+                missing("targets", target.toString(), "No run tested this target. " + whatThereIs()
+                        + objection.orElse(""));
             }
             return;
         }
@@ -114,7 +115,7 @@ final class Selection {
     }
 
     private static String objection(Provenance run) {
-        return run.isMixed() ? run.buildDoubt().orElse("") : run.fact(Provenance.NOT_CANDIDATE);
+        return run.isMixed() ? run.buildDoubt().orElse("") : BuildMatch.in(run.facts()).objection();
     }
 
     private String remedy(CandidatePattern pick) {
@@ -125,9 +126,7 @@ final class Selection {
         } else if (!pick.hasDigest() || objection.isPresent()) {
             return objection.orElse("");
         }
-        return severalFiles.filter(files -> pick.name().isEmpty())
-                .map(files -> " A digest here covers several files (" + files + "), so give --candidate the scenario "
-                        + "file or the target.").orElse(" Test the build that ships.");
+        return " Test the build that ships.";
     }
 
     private String whatThereIs() {

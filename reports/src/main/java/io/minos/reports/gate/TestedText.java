@@ -9,6 +9,7 @@ import io.minos.reports.internal.RegressionOdds;
 import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 /** Says what a candidate's counted runs have tested, for a reader who does not know Minos. */
 record TestedText(CandidateRuns candidate, Coverage coverage) {
     private static final int SCENARIOS_MAX = 8;
-    /** A regression test that misses its bug more often than this gets a warning. */
+    /** A regression test that misses its bug more often than this is a doubt. */
     private static final double MISS_MAX = 0.05;
     private static final Map<String, String> FAULT_WORDS =
             Map.of("kill", "process kill", "pause", "process pause", "partition", "network partition",
@@ -37,6 +38,10 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
                 .filter(tally -> tally.states() > 0).toList();
         if (!sweeps.isEmpty()) {
             rows.put("Restarts", restarts(sweeps));
+        }
+        Collection<String> regressions = regressions(candidate, false).values();
+        if (!regressions.isEmpty()) {
+            rows.put("Regression", String.join(" ", regressions));
         }
         return rows;
     }
@@ -95,29 +100,40 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
                 + (all.kills() == 0 ? "." : " and " + Units.count(all.kills(), "kill") + ".");
     }
 
-    /** Says for each regression scenario that has passed how much that is worth. */
-    List<String> regressions() {
+    /**
+     * Says for each regression scenario that has passed how much that is worth, by its name.
+     *
+     * @param weak selects those that may well have missed their bugs, or else the others
+     */
+    static Map<String, String> regressions(CandidateRuns candidate, boolean weak) {
         Map<String, List<WeighedRun>> byScenario = candidate.own().stream()
                 .filter(run -> run.run().judgement().run().get(RegressionOdds.FACT) instanceof RegressionOdds)
                 .filter(run -> candidate.exclusion(run).isEmpty() || candidate.isRepeat(run))
                 .collect(groupingBy(run -> run.run().scenario(), TreeMap::new, toList()));
-        byScenario.values().removeIf(runs -> !runs.stream().allMatch(WeighedRun::clean));
-        List<String> sentences = new ArrayList<>();
+        byScenario.values().removeIf(runs -> !runs.stream().allMatch(WeighedRun::clean) || isWeak(runs) != weak);
+        Map<String, String> sentences = new TreeMap<>();
         byScenario.forEach((scenario, runs) -> {
             long counted = runs.stream().filter(run -> !candidate.isRepeat(run)).count();
-            sentences.add("The regression test " + scenario + " passed " + Units.count(runs.size(), "run") + worth(runs)
-                    + (counted == runs.size() ? "" : " The totals count only " + counted
+            sentences.put(scenario, "The regression test " + scenario + " passed " + Units.count(runs.size(), "run")
+                    + worth(runs) + (counted == runs.size() ? "" : " The totals count only " + counted
                             + " of its runs, because the others repeat a random seed."));
         });
         return sentences;
     }
 
     /** If its runs disagree about the earlier failures, the weakest claim holds. */
-    private static String worth(List<WeighedRun> runs) {
-        RegressionOdds odds = runs.stream()
-                .map(run -> (RegressionOdds) run.run().judgement().run().get(RegressionOdds.FACT))
+    private static RegressionOdds odds(List<WeighedRun> runs) {
+        return runs.stream().map(run -> (RegressionOdds) run.run().judgement().run().get(RegressionOdds.FACT))
                 .reduce((a, b) -> a.chanceToMiss().applyAsDouble(1) > b.chanceToMiss().applyAsDouble(1) ? a : b)
                 .orElseThrow();
+    }
+
+    private static boolean isWeak(List<WeighedRun> runs) {
+        return odds(runs).failed() == 0 || odds(runs).chanceToMiss().applyAsDouble(runs.size()) > MISS_MAX;
+    }
+
+    private static String worth(List<WeighedRun> runs) {
+        RegressionOdds odds = odds(runs);
         if (odds.runs() == 0) {
             return ", but that may prove nothing: the gate does not know how often it failed before the fix.";
         }

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
 record Waivers(List<Waiver> all, LocalDate today) {
     static final Waivers NONE = new Waivers(List.of(), LocalDate.MIN);
 
+    Waivers {
+        all = all.stream().filter(waiver -> waiver.doubt().isEmpty()).toList();
+    }
+
     /** Returns the fingerprints that are waived neither themselves nor by the findings that they belong to. */
     List<Fingerprint> unwaived(Judgement run, List<Violation> violations, List<RunFinding> findings) {
         Baseline baseline = baseline();

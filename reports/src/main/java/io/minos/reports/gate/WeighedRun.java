@@ -10,6 +10,8 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.internal.BuildMatch;
+import io.minos.reports.internal.RunBacking;
 import io.minos.reports.internal.SweepTally;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN.
@@ -116,6 +119,15 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
 
     Provenance provenance() {
         return new Provenance(run);
+    }
+
+    BuildMatch match() {
+        return BuildMatch.in(run.judgement().run());
+    }
+
+    /** Returns null if no gate has held its result against its history. */
+    @Nullable RunBacking backing() {
+        return run.judgement().run().get(RunBacking.FACT) instanceof RunBacking backing ? backing : null;
     }
 
     /** Minos does not see the requests of test commands. */

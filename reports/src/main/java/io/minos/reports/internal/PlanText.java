@@ -15,10 +15,27 @@ public record PlanText(PlanAccount account) {
 
     /** Returns the sentences for the verdict's own line; none if the run kept to its plan. */
     public List<String> shortfalls() {
+        List<String> parts = parts(true);
+        List<String> sentences = new ArrayList<>();
+        if (!parts.isEmpty()) sentences.add("The run departed from its plan: " + String.join(", ", parts) + ".");
+        if (!account.unshownNodes().isEmpty()) {
+            sentences.add("It was not shown that " + String.join(", ", account.unshownNodes()) + " caught up.");
+        }
+        return sentences;
+    }
+
+    /** Returns a clause for each part of the plan of which less happened, so none for a fault that lasted longer. */
+    public List<String> missing() {
+        return parts(false);
+    }
+
+    private List<String> parts(boolean withStretched) {
         List<String> parts = new ArrayList<>();
         share(account.episodes(), "episode", "completed").ifPresent(parts::add);
         share(account.allInjections(), "planned fault", "took effect").ifPresent(parts::add);
-        if (account.stretched() > 0) parts.add(Units.count(account.stretched(), "fault") + " lasted far longer");
+        if (withStretched && account.stretched() > 0) {
+            parts.add(Units.count(account.stretched(), "fault") + " lasted far longer");
+        }
         if (account.recoveries().missing() > 0) {
             parts.add("Minos saw " + account.recoveries().happened() + " of " + account.recoveries().planned()
                     + (account.recoveries().planned() == 1 ? " recovery" : " recoveries"));
@@ -27,12 +44,7 @@ public record PlanText(PlanAccount account) {
             parts.add("the load lasted " + Units.millis(account.loadMillis().happened()) + " of "
                     + Units.millis(account.loadMillis().planned()));
         }
-        List<String> sentences = new ArrayList<>();
-        if (!parts.isEmpty()) sentences.add("The run departed from its plan: " + String.join(", ", parts) + ".");
-        if (!account.unshownNodes().isEmpty()) {
-            sentences.add("It was not shown that " + String.join(", ", account.unshownNodes()) + " caught up.");
-        }
-        return sentences;
+        return parts;
     }
 
     private static Optional<String> share(Tally tally, String noun, String verb) {

@@ -6,9 +6,11 @@ public enum RunBacking {
     CERTIFICATE,
     /** The history was judged again. */
     HISTORY,
-    /** The history was not kept, so the stored result counts as it is. */
+    /** A hunt has deleted the history after judging it, and the result is the one that it got. */
+    PRUNED,
+    /** The history is gone. */
     RESULT_ALONE,
-    /** Another tool recorded the history, and the run has only a rendering of it. Its result counts as it is. */
+    /** Another tool recorded the history, and the run has only a rendering of it. */
     IMPORTED;
 
     /** The fact of a judgement that a gate has in memory. No result file has it. */

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads from a run's facts what it tested, when and for how long. Older runs lack some of these facts. */
@@ -23,8 +22,8 @@ public record Provenance(Map<String, Object> facts) {
     public static final String BUILD = "targetBuild";
     public static final String DECLARED_SHA256 = "declaredSha256";
     public static final String DOUBT = "doubt";
-    /** Why the run is not of the candidate. A gate adds this when it compares files, and no run stores it. */
-    public static final String NOT_CANDIDATE = "notCandidate";
+    /** The same for a build of images, which has no such files. */
+    public static final String IMAGE_DOUBT = "targetDoubt";
     /** The program that all nodes of an upgrade run are running when the load ends. */
     public static final String FINAL_TARGET = "finalTarget";
     public static final String FINAL_VERSION = "finalTargetVersion";
@@ -36,8 +35,10 @@ public record Provenance(Map<String, Object> facts) {
     public static final String SCENARIO_SHA256 = "scenarioSha256";
     /** The duration that the scenario states. It is present only if the load was planned to be shorter. */
     public static final String SCENARIO_DURATION = "scenarioDurationMillis";
-    /** The values of all parameters of the file that describes the store. Older runs lack it. */
-    public static final String PARAMETERS = "targetParameters";
+    /** The flags, parameters and commands with which the nodes ran. Older runs lack it. */
+    public static final String SETTINGS = "targetSettings";
+    /** The ways in which a built-in store is documented to guarantee less than the default, if there are any. */
+    public static final String DOCUMENTED_WEAKNESSES = "documentedWeaknesses";
     /** How often the scenario failed before a fix, as its file states it: {@code failed} of {@code runs}. */
     public static final String REPEAT_RATE = "repeatRate";
     /** See {@link #skippedFaults}. */
@@ -46,7 +47,6 @@ public record Provenance(Map<String, Object> facts) {
     public static final String SKIP_REASONS = "skipReasons";
 
     private static final String SIMULATOR = "simulator";
-    private static final Pattern SET_OPTION = Pattern.compile("(?<= )--set ([^' \\\\]++|'[^']*+'|\\\\.)++");
     private static final Pattern PLANTED_BUG = Pattern.compile("(?:with the planted bug|--mutant)[ =]([\\w-]+)");
 
     public Provenance(RecordedRun run) {
@@ -81,8 +81,8 @@ public record Provenance(Map<String, Object> facts) {
         if (!facts.containsKey(BUILD) && declaresNoStore()) {
             return Optional.of("Its digest covers only " + fact(FILES) + ", and not the store. Repeat the run.");
         }
-        return Stream.of(ofBuild(BUILD, DOUBT), ofBuild(FINAL_BUILD, DOUBT)).filter(text -> !text.isEmpty())
-                .findFirst();
+        return Stream.of(ofBuild(BUILD, DOUBT), ofBuild(FINAL_BUILD, DOUBT), fact(IMAGE_DOUBT))
+                .filter(text -> !text.isEmpty()).findFirst();
     }
 
     /** Returns the digest of the declared files of {@link #candidate}, which is all that some runs know of it. */
@@ -162,12 +162,6 @@ public record Provenance(Map<String, Object> facts) {
     /** Returns the duration that the scenario states, if the run has recorded that it was shortened. */
     public Optional<Duration> scenarioDuration() {
         return millis(SCENARIO_DURATION);
-    }
-
-    /** Returns the options {@code --set} of the run's command line; an empty text if it has none. */
-    public String setOptions() {
-        return SET_OPTION.matcher(fact("command")).results().map(option -> option.group())
-                .collect(Collectors.joining(" "));
     }
 
     private Optional<Duration> millis(String fact) {

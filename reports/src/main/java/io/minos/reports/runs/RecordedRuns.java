@@ -14,8 +14,10 @@ import io.minos.reports.internal.NextCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +33,6 @@ import java.util.stream.Stream;
  * @param copied those of them that lie in another directory than the run that counts
  */
 public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int copies, List<RecordedRun> copied) {
-    /** How far below the given directory a run may lie. */
-    private static final int DEPTH_MAX = 8;
     /** Copies differ if one was judged again. The graver judgement counts, so that no copy hides a violation. */
     private static final Comparator<RecordedRun> GRAVITY =
             Comparator.<RecordedRun, Verdict>comparing(run -> run.judgement().verdict())
@@ -83,8 +83,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
         Map<Path, Verdict> verdicts = new HashMap<>();
         int copies = 0;
         for (Path directory : directories) {
-            List<Path> found = new ArrayList<>();
-            find(directory, DEPTH_MAX, found);
+            List<Path> found = directoriesIn(directory).stream().filter(each -> !isNone(each)).toList();
             if (found.isEmpty()) {
                 unusable.add(new Unusable(directory, "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or " + Reports.RESULT + ".",
                         false, UNKNOWN_PROVENANCE));
@@ -148,23 +147,28 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
         return !Files.exists(directory.resolve(Reports.RESULT)) && !Files.exists(directory.resolve(Reports.HISTORY));
     }
 
-    /** Looks within runs too: after {@code run --out runs}, every later run lies in the directory of the first. */
-    private static void find(Path directory, int depth, List<Path> found) {
-        boolean isRun = !isNone(directory);
-        if (isRun) {
-            found.add(directory);
-        }
-        if (depth == 0) {
-            return;
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            for (Path below : entries.filter(Files::isDirectory).sorted().toList()) {
-                if (!isRun || !below.endsWith(NODES)) {
-                    find(below, depth - 1, found);
+    /**
+     * Returns a directory and all below it, however deep, each before its entries. It follows links, enters no
+     * directory twice, and skips only the nodes' files. It looks within runs too: after {@code run --out runs}, every
+     * later run lies in the directory of the first.
+     *
+     * @throws HarnessFailure one line, if a directory cannot be read
+     */
+    public static List<Path> directoriesIn(Path top) {
+        Map<Path, Path> byRealPath = new LinkedHashMap<>();
+        Deque<Path> left = new ArrayDeque<>(List.of(top));
+        while (!left.isEmpty()) {
+            Path directory = left.pop();
+            try (Stream<Path> entries = Files.list(directory)) {
+                if (byRealPath.putIfAbsent(directory.toRealPath(), directory) == null) {
+                    entries.filter(below -> Files.isDirectory(below) && (!below.endsWith(NODES) || isNone(directory)))
+                            .sorted(Comparator.reverseOrder()).forEach(left::push);
                 }
+            } catch (IOException e) {
+                throw new HarnessFailure(
+                        FileProblem.in(e).orElseGet(() -> directory + " cannot be read: " + e.getMessage()), e);
             }
-        } catch (IOException e) {
-            throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> directory + " cannot be read: " + e.getMessage()), e);
         }
+        return List.copyOf(byRealPath.values());
     }
 }

@@ -72,12 +72,11 @@ class GateTest {
     }
 
     @Test
-    void a_run_under_weaker_promises_is_listed_and_does_not_count_as_linearizable() {
+    void a_run_under_weaker_promises_is_a_doubt_and_does_not_count_as_linearizable() {
         RecordedRun weaker = sequentialRun(Judge.WEAKER_PROMISES, "reads are sequential, not linearizable");
         Decision accepted = decide(covering(Map.of(), Map.of(), Map.of("sequential-reads", 1)), weaker);
 
-        assertThat(accepted.verdict()).isEqualTo(Verdict.VALID);
-        assertThat(accepted.findings()).extracting(Finding::rule).contains("promises");
+        assertThat(accepted.reasons()).extracting(Finding::title).containsExactly("doubt weaker-guarantees");
         assertThat(accepted.findings()).filteredOn(finding -> finding.rule().equals("checks")).singleElement()
                 .extracting(Finding::says).asString()
                 .endsWith("In 1 run it checked against weaker guarantees: reads are sequential, not linearizable.");

@@ -41,7 +41,7 @@ class GatedPlansTest {
 
     private static List<Finding> findings(String rule, RecordedRun... runs) {
         return Gate.decide(new Policy("policy.yaml"), GatedRuns.runs(runs), List.of(), Clock.systemUTC()).findings()
-                .stream().filter(finding -> finding.rule().equals(rule)).toList();
+                .stream().filter(finding -> finding.title().startsWith(rule)).toList();
     }
 
     @Test
@@ -62,9 +62,13 @@ class GatedPlansTest {
     void the_gate_counts_the_load_that_happened_and_lists_the_departures() {
         assertThat(new Provenance(with(MISSED)).duration()).contains(Duration.ofSeconds(4));
         assertThat(new Provenance(with(KEPT)).duration()).contains(Duration.ofSeconds(20));
-        assertThat(findings("plan", with(MISSED))).singleElement().extracting(Finding::text).asString()
-                .containsOnlyOnce("3 of 22 planned faults");
-        assertThat(findings("plan", with(KEPT))).isEmpty();
+        assertThat(findings("doubt departed-from-plan", with(MISSED))).singleElement().extracting(Finding::text)
+                .asString().containsOnlyOnce("3 of 22 planned faults");
+        assertThat(findings("doubt departed-from-plan", with(KEPT))).isEmpty();
+        assertThat(findings("doubt", with(MISSED))).allMatch(doubt -> doubt.verdict() == Verdict.UNKNOWN)
+                .extracting(Finding::subject).containsExactly("departed-from-plan", "unproved-recovery");
+        assertThat(findings("doubt", with(new PlanAccount(KEPT.episodes(), KEPT.injections(), 2, MISSED.mostStretched(),
+                KEPT.recoveries(), KEPT.loadMillis(), List.of())))).as("longer faults are no less evidence").isEmpty();
     }
 
     @Test

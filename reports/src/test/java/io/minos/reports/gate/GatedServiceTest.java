@@ -39,7 +39,7 @@ class GatedServiceTest {
         var policy = new Policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(Measure.WRITES_AGAIN, Duration.ofSeconds(1)),
                 null, null, List.of());
         return Gate.decide(policy, GatedRuns.runs(run), List.of(), Clock.systemUTC()).findings().stream()
-                .filter(finding -> finding.rule().equals(rule)).toList();
+                .filter(finding -> finding.title().startsWith(rule)).toList();
     }
 
     @ParameterizedTest
@@ -68,9 +68,11 @@ class GatedServiceTest {
 
         String figures = "10 requests a second at a median of 600 ms, against 125 requests a second at a median of 2.0 ms";
         assertThat(Headline.of(slow.judgement()).line()).contains(figures);
-        assertThat(findings("degraded", slow)).singleElement().extracting(Finding::text).asString().contains(figures);
+        assertThat(findings("doubt degraded", slow)).singleElement().extracting(Finding::text).asString()
+                .contains(figures);
         assertThat(Headline.of(recovered.judgement()).line()).doesNotContain("steady state");
-        assertThat(findings("degraded", recovered)).isEmpty();
+        assertThat(findings("doubt degraded", recovered)).isEmpty();
+        assertThat(findings("doubt", slow)).extracting(Finding::verdict).containsExactly(Verdict.UNKNOWN);
     }
 
     @Test

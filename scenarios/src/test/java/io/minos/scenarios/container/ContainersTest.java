@@ -69,6 +69,31 @@ class ContainersTest {
     }
 
     @Test
+    void a_gate_compares_the_variables_and_the_mounts_of_a_compose_file() throws IOException {
+        String output = engine.run(0, """
+                mkdir -p gated/conf && cd gated && echo 1 >conf/rules && echo 'faults: 0' >policy.yaml
+                cat >compose.yaml <<'END'
+                services:
+                  etcd:
+                    image: quay.io/coreos/etcd:v3.5.21
+                    command: etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://etcd:2379
+                    environment: {ETCD_SNAPSHOT_COUNT: "500", ADMIN_PASSWORD: hunter2-of-gate}
+                    volumes: ["./conf:/conf:ro"]
+                END
+                echo '{name: gated, duration: 1s, workloads: [{kind: register}],
+                  cluster: {compose: {file: compose.yaml, nodes: [etcd], client: etcd}}}' >minos.yaml
+                $MINOS run minos.yaml --out run >job.log
+                gate() { $MINOS gate policy.yaml run --candidate minos.yaml >>job.log && echo "$1 0" || echo "$1 $?"; }
+                gate unchanged
+                echo 2 >conf/rules; gate mount; echo 1 >conf/rules
+                sed -i s/500/900/ compose.yaml; gate variable
+                grep -rl hunter2-of-gate run || true
+                """);
+
+        assertThat(output.lines()).containsExactly("unchanged 0", "mount 2", "variable 2");
+    }
+
+    @Test
     void init_takes_roles_and_ports_from_a_trial_start_and_leaves_nothing() throws IOException {
         String output = engine.run(0, """
                 mkdir unnamed && cd unnamed

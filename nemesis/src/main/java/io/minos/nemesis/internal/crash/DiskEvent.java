@@ -33,7 +33,9 @@ record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset
         FSYNC, FDATASYNC,
         /** An {@code msync}, or the end of a write with {@code O_DSYNC}. */
         SYNC_RANGE,
-        SYNC_ALL, FAILED_SYNC;
+        SYNC_ALL, FAILED_SYNC,
+        /** A record of {@code file-watch.pl}, whose letter and text are in {@code other}. */
+        USE;
 
         boolean saves() {
             return this == FSYNC || this == FDATASYNC || this == SYNC_RANGE || this == SYNC_ALL;
@@ -71,6 +73,7 @@ record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset
             case WRITE, CONTENT, UNSEEN, OUTSIDE_WRITE -> "write to " + file;
             case RESIZE -> "resize of " + file + " to " + length + " bytes";
             case SET_ATTRIBUTE, REMOVE_ATTRIBUTE -> "change of the attribute user." + other + " of " + file;
+            case USE -> "use of a file";
             case INDIRECT -> "mapping of " + file;
             case FSYNC, FDATASYNC, SYNC_RANGE, SYNC_ALL, FAILED_SYNC, OUTSIDE_SYNC -> "sync of " + file;
         };

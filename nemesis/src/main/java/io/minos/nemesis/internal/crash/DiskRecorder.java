@@ -4,14 +4,17 @@ import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Commands;
-import io.minos.nemesis.process.OpenWatch;
+import io.minos.nemesis.process.FileWatch;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +22,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs {@code disk-recorder.pl} for one life of a node. Java cannot make the system calls that this takes. */
 final class DiskRecorder {
@@ -27,9 +29,10 @@ final class DiskRecorder {
     private static final String ARCHITECTURE = System.getProperty("os.arch");
     private static final String RECORDER = ShellScripts.read(DiskRecorder.class, "disk-recorder.pl");
     private static final String STARTER =
-            OpenWatch.FILTER + ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
+            FileWatch.FILTER + ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
 
-    private static @Nullable String calls;
+    /** By whether a watch is among them. */
+    private static final Map<Boolean, String> CALLS = new HashMap<>();
 
     private final Process recorder;
     private final FutureTask<Boolean> reading;
@@ -41,9 +44,10 @@ final class DiskRecorder {
      * @param events is called by a thread of its own; writes and syncs may come as late as {@link #finish}
      */
     DiskRecorder(long pid, Path directory, List<Path> volumes, UnaryOperator<List<String>> wrap,
-            Consumer<DiskEvent> events) throws IOException {
+            Consumer<DiskEvent> events, Optional<FileWatch> watch) throws IOException {
         var builder = new ProcessBuilder(wrap.apply(Stream.concat(
-                Stream.of("perl", "-e", RECORDER, ARCHITECTURE, directory.toString()),
+                Stream.of("perl", "-e", script(watch.isPresent()), ARCHITECTURE,
+                        watch.map(FileWatch::argument).orElse(""), directory.toString()),
                 volumes.stream().map(Path::toString)).toList()));
         builder.environment().keySet().removeIf(name -> name.startsWith("PERL"));
         builder.environment().put("LC_ALL", "C");
@@ -54,7 +58,12 @@ final class DiskRecorder {
         reading = new FutureTask<>(() -> {
             try (var in = new DataInputStream(new BufferedInputStream(recorder.getInputStream(), 1 << 16))) {
                 while (true) {
-                    events.accept(DiskEvent.read(in));
+                    DiskEvent event = DiskEvent.read(in);
+                    if (event.kind() == DiskEvent.Kind.USE) {
+                        watch.orElseThrow().accept(event.other().charAt(0), event.other().substring(2));
+                    } else {
+                        events.accept(event);
+                    }
                 }
             } catch (EOFException end) {
                 return recorder.waitFor() == 0;
@@ -63,22 +72,26 @@ final class DiskRecorder {
         Daemons.start("disk-recorder", reading);
     }
 
+    private static String script(boolean watches) {
+        return (watches ? FileWatch.SCRIPT : "") + RECORDER;
+    }
+
     /** Returns a command that waits for its recorder and then becomes the given one. */
-    static List<String> recorded(List<String> command) throws IOException {
-        return Stream.concat(Stream.of("env", "PERL_BADLANG=0", "perl", "-e", STARTER, ARCHITECTURE, calls()),
+    static List<String> recorded(List<String> command, boolean watches) throws IOException {
+        return Stream.concat(Stream.of("env", "PERL_BADLANG=0", "perl", "-e", STARTER, ARCHITECTURE, calls(watches)),
                 command.stream()).toList();
     }
 
     /** Returns a script that does the same with its arguments, for a Perl without modules. */
     static String starter() throws IOException {
-        return "unshift @ARGV, qw(" + ARCHITECTURE + " " + calls() + ");" + STARTER.replace("use strict;", "");
+        return "unshift @ARGV, qw(" + ARCHITECTURE + " " + calls(false) + ");" + STARTER.replace("use strict;", "");
     }
 
-    private static synchronized String calls() throws IOException {
-        if (calls == null) {
-            calls = Commands.run(List.of("env", "LC_ALL=C", "perl", "-e", RECORDER, ARCHITECTURE)).strip();
+    private static synchronized String calls(boolean watches) throws IOException {
+        if (!CALLS.containsKey(watches)) {
+            CALLS.put(watches, Commands.run(List.of("env", "LC_ALL=C", "perl", "-e", script(watches), ARCHITECTURE)));
         }
-        return calls;
+        return CALLS.get(watches);
     }
 
     boolean isAlive() {

@@ -1,6 +1,7 @@
 package io.minos.nemesis.internal.crash;
 
 import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.ProcFs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ public final class RecordedDisk {
     /** The paths in which the model differed from the real files at the last comparison. */
     private Set<String> unexplained = Set.of();
     private List<String> unseen = List.of();
+    private Optional<FileWatch> watch = Optional.empty();
     private boolean recording = true;
     private boolean recordsOneLife;
     private Optional<CrashedDisk> lastCrash = Optional.empty();
@@ -60,7 +62,17 @@ public final class RecordedDisk {
 
     /** Returns the command by which a node starts. Call {@link #beforeStart} and {@link #started} around it. */
     public synchronized List<String> command(List<String> command) throws IOException {
-        return recording ? DiskRecorder.recorded(command) : command;
+        return recording ? DiskRecorder.recorded(command, watch.isPresent()) : command;
+    }
+
+    /**
+     * Lets the recorder serve a watch in the node's next life, since a process can have only one seccomp listener.
+     *
+     * @return false if that life is not recorded
+     */
+    public synchronized boolean serve(Optional<FileWatch> next) {
+        watch = next;
+        return recording;
     }
 
     /** Returns the Perl script that takes the place of {@link #command} in a container. It executes its arguments. */
@@ -98,7 +110,7 @@ public final class RecordedDisk {
 
     public synchronized void started(long pid) throws IOException {
         if (recording) {
-            recorder = new DiskRecorder(pid, paths.data(node), paths.volumes(node), disks::wrap, this::accept);
+            recorder = new DiskRecorder(pid, paths.data(node), paths.volumes(node), disks::wrap, this::accept, watch);
         }
     }
 

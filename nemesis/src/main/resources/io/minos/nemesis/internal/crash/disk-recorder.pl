@@ -2,13 +2,13 @@
 # It executes writes, renames and removals on behalf of the process (seccomp_unotify(2)), one at a time, so it knows
 # their order and their results. Unlike a tracer, it leaves ptrace(2) free for other faults.
 #
-# Arguments: the architecture, the directory, and its parts to report, which may be itself. Without a directory it
-# prints the calls to filter.
+# Arguments: the architecture, the directories for file-watch.pl if that script comes before this one, the directory,
+# and its parts to report, which may be itself. Without a directory it prints the calls to filter.
 # Input: a line with the pid, and another line when the power fails. It ends with its input.
 # DiskEvent.java describes the output.
 use strict;
 
-my ($architecture, $root, @volumes) = @ARGV;
+my ($architecture, $unwatched, $root, @volumes) = @ARGV;
 $root = '' if $root eq '/';
 my $INSIDE = join '|', map { quotemeta } @volumes;
 my $intel = $architecture eq 'amd64';
@@ -95,6 +95,10 @@ my @CALLS = (
 my $column = $intel ? 0 : 1;
 @CALLS = grep { $_->[$column] >= 0 } @CALLS;
 my %handlers = map { $_->[$column] => $_->[2] } @CALLS;
+# The watch needs every open, so the filter no longer selects those that create a file.
+my @watched = defined &watch_files ? watch_files($intel, sub { report('USE', 0, '/', other => "@_") }, $unwatched) : ();
+my %selectors = map { $_->[$column] => [@$_[3, 4]] } @CALLS;
+my %is_watched = map { s/:.*//r => 1 } grep { $_ != 425 } @watched;    # No node has io_uring here.
 
 sub now {
     syscall $CLOCK_GETTIME, 1, $clock;
@@ -596,7 +600,7 @@ sub take_listener {
 }
 
 if (!defined $root) {
-    print join ',', map { join ':', @$_[$column, 3 .. $#$_] } @CALLS;
+    print join ',', @watched, map { join ':', @$_[$column, 3 .. $#$_] } @CALLS;
     exit;
 }
 $0 = 'minos-disk-recorder';
@@ -638,7 +642,10 @@ while (1) {
             next;
         }
     }
-    ($result) = $handlers{$number}->(unpack 'x32 q6', $request);
+    my @arguments = unpack 'x32 q6', $request;
+    watch_call($thread, $number, @arguments) if $is_watched{$number};
+    my ($argument, $bits) = @{$selectors{$number} // [0, 0]};
+    ($result) = $handlers{$number} && (!$bits || $arguments[$argument] & $bits) ? $handlers{$number}->(@arguments) : ();
     $response = pack 'Q q l L', $id, !defined $result ? (0, 0, 1) : $result < 0 ? (0, $result, 0) : ($result, 0, 0);
     @syncs ? begin_syncs($response) : syscall $IOCTL, $listener, $SEND, $response;
 }

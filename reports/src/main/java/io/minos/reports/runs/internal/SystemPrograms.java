@@ -17,15 +17,15 @@ public final class SystemPrograms {
 
     private SystemPrograms() {}
 
-    public static boolean isShell(String name) {
+    private static boolean isShell(String name) {
         return SHELL.matcher(name).matches();
     }
 
-    public static boolean isInterpreter(String name) {
+    private static boolean isInterpreter(String name) {
         return INTERPRETER.matcher(name).matches();
     }
 
-    public static boolean isConfiguration(String name) {
+    private static boolean isConfiguration(String name) {
         return CONFIGURATION.matcher(name).matches();
     }
 

@@ -38,7 +38,7 @@ class GateCandidateTest extends GateFixture {
                 bugs: {oneRunIn: 2, confidence: 90%}
                 """, "runs", "--candidate=@aaaaaaaa")).isEqualTo(SHIP);
 
-        assertThat(printed).contains("is complete, with 4 runs").doesNotContain("note:");
+        assertThat(printed).contains("is complete, with 4 runs").doesNotContain("doubt");
         assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", "What was tested",
                 " UTC", BUILD, "1 further run does not count, of which 1 failed.",
                 ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
@@ -118,13 +118,13 @@ class GateCandidateTest extends GateFixture {
     }
 
     @Test
-    void old_runs_do_not_count_under_a_max_age_and_are_pointed_out_without_one() {
+    void old_runs_do_not_count_under_a_max_age_and_are_a_doubt_without_one() {
         run("kills", 1).daysAgo(730).in("runs/a");
 
         assertThat(gate("maxAge: 14d", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("It is 730 days old; maxAge is 14 days.");
-        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("note: The oldest counted run is 730 days old");
+        assertShipsOnlyWith("old-runs", "", "1 run began more than 30 days ago");
+        assertThat(gate("maxAge: 999d", "runs")).isEqualTo(SHIP);
     }
 
     @Test
@@ -156,18 +156,17 @@ class GateCandidateTest extends GateFixture {
                 .with("faultsLeftOut", "power-cut").in("runs/a");
 
         assertThat(gate("scenarios: [mine]", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(gate("scenarios: [mine@abababababab]", "runs")).isEqualTo(SHIP);
-        assertThat(report("gate.html")).contains("mine ran without these faults, which the cluster cannot have: power-cut");
+        assertShipsOnlyWith("skipped-faults", "scenarios: [mine@abababababab]", "(power-cut)");
+        assertThat(report("gate.html")).contains("The cluster cannot have some faults of 1 run", "power-cut");
     }
 
     @Test
     void the_gate_names_the_checks_that_a_scenario_turned_off() throws IOException {
-        run("kills", 1).skipping(new SkippedCheck("set", CheckSelection.NOT_LISTED),
+        run("kills", 1).with("scenarioSha256", REBUILD).skipping(new SkippedCheck("set", CheckSelection.NOT_LISTED),
                 new SkippedCheck("raft-log", "the logs cannot be read")).in("runs/a");
 
-        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("kills ran without these checks, which its scenario does not list: set.");
-        assertThat(gate("{scenarios: [kills], checks: [set]}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertShipsOnlyWith("unlisted-checks", "", "(set)");
+        assertThat(gate("checks: [set]" + waiving("unlisted-checks"), "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(report("gate.html")).contains("does not list it under checks. Add it there.");
     }
 
@@ -176,8 +175,7 @@ class GateCandidateTest extends GateFixture {
         run("kills", 1).withCheckFact("boundsOnly", 1).in("runs/a");
         run("smoke", 1).withCheckFact("boundsOnly", 0).in("runs/b");
 
-        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("In kills, the check watch could not finish").doesNotContain("In smoke");
+        assertShipsOnlyWith("unfinished-search", "scenarios: [kills]", "In 1 run, a check could not finish");
     }
 
     @Test
@@ -229,30 +227,32 @@ class GateCandidateTest extends GateFixture {
 
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("targets: [simulator]", "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("note: The runs are simulated");
+        assertThat(printed).contains("No run found a bug in simulator");
     }
 
     @Test
     void an_existing_cluster_is_a_build_without_a_digest() {
         run("smoke", 1).without("targetSha256").with("attached", "http://a:2379").in("runs/attached");
 
-        assertThat(gate("scenarios: [smoke]", "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("note: Minos cannot read the program of an existing cluster (http://a:2379)");
+        assertShipsOnlyWith("existing-cluster", "scenarios: [smoke]", "(http://a:2379)");
         run("kills", 1).in("runs/started");
-        assertThat(gate("scenarios: [smoke, kills]", "runs", "--candidate=etcd@none")).isEqualTo(NOT_ENOUGH);
-        assertThat(gate("scenarios: [smoke]", "runs", "--candidate=etcd@none")).isEqualTo(SHIP);
+        assertThat(gate("scenarios: [smoke, kills]" + waiving("existing-cluster"), "runs", "--candidate=etcd@none"))
+                .isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: [smoke]" + waiving("existing-cluster"), "runs", "--candidate=etcd@none"))
+                .isEqualTo(SHIP);
     }
 
     @Test
-    void an_older_run_counts_and_the_gate_says_which_facts_it_lacks() throws IOException {
-        run("kills", 1).without("targetSha256", "scenarioSha256", "started").in("runs/a");
+    void an_older_run_counts_only_with_waivers_for_what_it_lacks() throws IOException {
+        run("kills", 1).older().without("targetSha256", "scenarioSha256", "started").in("runs/a");
+        String waivers = waiving("older-minos", "unchecked-build");
 
-        assertThat(gate("{scenarios: {kills: 1}, targets: {etcd: 1}, faults: 4}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: {kills: 1}\ntargets: {etcd: 1}\nfaults: 4" + waivers, "runs")).isEqualTo(SHIP);
         assertThat(List.of(printed, report("gate.md"), report("gate.html"))).allSatisfy(text -> assertThat(text)
-                .containsSubsequence("program", "SHA-256 is not recorded in 1 counted run", "scenario",
-                        "SHA-256 is not recorded in 1 counted run", "The start time is not recorded"));
-        assertThat(gate("maxAge: 14d", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(gate("targets: [etcd@aaaaaaaa]", "runs")).isEqualTo(NOT_ENOUGH);
+                .contains("SHIP WITH 2 WAIVERS", "lacks the files that the nodes opened"));
+        assertThat(gate("maxAge: 14d" + waivers, "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@aaaaaaaa]" + waivers, "runs")).isEqualTo(NOT_ENOUGH);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.files.PrunedHistory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,9 +35,13 @@ class GateCommandTest {
 
     private void run(String name, Verdict verdict) throws IOException {
         var check = new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, Map.of(), 1);
-        var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", Map.of("scenario", "smoke", "target", "etcd"), List.of(check), List.of(),
+        Map<String, Object> facts = Map.of("scenario", "smoke", "target", "etcd",
+                "targetSha256", GateFixture.BUILD, "targetSettings", Map.of("values", Map.of()),
+                "targetBuild", GateFixture.record(GateFixture.write(directory.resolve("bin/etcd"), "")));
+        var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", facts, List.of(check), List.of(),
                 new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(1, 1, 0, 0, Map.of()));
         JudgementFile.write(judgement, Files.createDirectories(directory.resolve(name)).resolve("result.json"));
+        PrunedHistory.mark(directory.resolve(name));
     }
 
     private int gate(String policy, String... runs) throws IOException {

@@ -69,7 +69,8 @@ class GateFirstScreenTest extends GateFixture {
     void a_ship_says_what_the_pass_of_a_regression_is_worth(String rate, String sentence) throws IOException {
         regressions("runs", rate, VALID);
 
-        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("{}", "runs")).isEqualTo(sentence.contains("but") ? NOT_ENOUGH : SHIP);
+        assertThat(gate(waiving("weak-regression"), "runs")).isEqualTo(SHIP);
 
         assertAllSay("The regression test old-bug " + sentence);
     }

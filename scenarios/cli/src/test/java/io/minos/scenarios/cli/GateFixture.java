@@ -1,5 +1,7 @@
 package io.minos.scenarios.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.judge.JudgementFile;
@@ -15,6 +17,7 @@ import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.files.PrunedHistory;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
@@ -38,6 +41,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fabricates run and campaign directories, and runs {@code gate} on them as the command line does. */
@@ -60,7 +65,7 @@ abstract class GateFixture {
     String printed = "";
     private Instant clock = Instant.now().minus(Duration.ofHours(1));
 
-    /** A VALID run on the build {@link #BUILD} of etcd 3.6.17, whose faults all took effect. */
+    /** A VALID run on the build {@link #BUILD} of etcd 3.6.17, whose faults all took effect. A hunt has pruned it. */
     final class FakeRun {
         private final Scenario scenario;
         private final Map<String, Object> facts = new LinkedHashMap<>();
@@ -79,7 +84,8 @@ abstract class GateFixture {
             facts.putAll(Map.of("scenario", scenario.name(), "seed", seed, "started", clock.toString(),
                     "scenarioSha256", Sha256.ofText(ScenarioContent.of(scenario, scenario)),
                     "durationMillis", scenario.duration().toMillis(),
-                    "target", "etcd", "targetVersion", "3.6.17", "targetSha256", BUILD));
+                    "target", "etcd", "targetVersion", "3.6.17", "targetSha256", BUILD,
+                    "targetSettings", Map.of("values", Map.of())));
         }
 
         FakeRun with(String fact, Object value) {
@@ -94,6 +100,11 @@ abstract class GateFixture {
 
         FakeRun of(String version, String sha256) {
             return with("targetVersion", version).with("targetSha256", sha256);
+        }
+
+        /** Makes it a run of a Minos that recorded neither files nor settings. */
+        FakeRun older() {
+            return without("targetSettings");
         }
 
         FakeRun daysAgo(int days) {
@@ -147,14 +158,43 @@ abstract class GateFixture {
             List<Window> outages = faults.isEmpty() ? List.of() : List.of(new Window(0, outageSeconds * SECOND));
             List<CheckResult> checks = new ArrayList<>(furtherChecks);
             checks.add(0, new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, checkFacts, 1));
-            var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", facts, checks,
+            Map<String, Object> all = new LinkedHashMap<>(facts);
+            for (String build : List.of("target", "finalTarget")) {
+                if (facts.containsKey("targetSettings") && facts.get(build + "Sha256") instanceof String sha256) {
+                    all.putIfAbsent(build + "Build", record(write(program(sha256), sha256)));
+                }
+            }
+            var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", all, checks,
                     faults, new Availability(outages, List.of(), List.of()),
                     new Counts(operations, operations, 0, 0, Map.of()),
                     List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, skipped,
                     coverage);
             write(place.resolve("result.json"), JudgementFile.toJson(judgement));
+            try {
+                PrunedHistory.mark(place);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
             return this;
         }
+    }
+
+    /** Returns where the program lies that the runs with this digest have tested. */
+    Path program(String sha256) {
+        return directory.resolve("builds").resolve(sha256).resolve("etcd");
+    }
+
+    /** Returns the record of a build whose command names this file, which is the only one that its nodes use. */
+    static Map<String, Object> record(Path file) {
+        String sha256 = Sha256.of(file).orElseThrow();
+        return Map.of("home", file.getParent().toString(), "declaredSha256", sha256,
+                "named", List.of(file.getFileName().toString()), "used", List.of(sha256 + " " + file.getFileName()));
+    }
+
+    /** Returns the part of a policy that waives these doubts. */
+    static String waiving(String... doubts) {
+        return Stream.of(doubts).map(doubt -> "{doubt: " + doubt + ", reason: known, owner: ana, until: 9999-12-31}")
+                .collect(Collectors.joining(", ", "\nwaivers: [", "]\n"));
     }
 
     FakeRun run(String builtIn, long seed) {
@@ -223,6 +263,15 @@ abstract class GateFixture {
                 "--out=" + directory.resolve("out")));
         all.addAll(List.of(words));
         return minos(all.toArray(String[]::new));
+    }
+
+    /** Asserts that the directory "runs" raises this doubt, and that only a waiver in force for it lifts that. */
+    void assertShipsOnlyWith(String doubt, String policy, String text) {
+        assertThat(gate(policy + "\nunknown: 9", "runs")).as(printed).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("a waiver with doubt: " + doubt, text);
+        assertThat(gate(policy + waiving(doubt).replace("9999", "2020"), "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(policy + waiving(doubt), "runs")).as(printed).isEqualTo(SHIP);
+        assertThat(printed).contains("SHIP WITH 1 WAIVER", "only because doubts are waived", text);
     }
 
     int minos(String... words) {

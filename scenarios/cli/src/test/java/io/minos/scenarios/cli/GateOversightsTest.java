@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.catalogue.Catalogue;
@@ -10,7 +11,6 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
@@ -347,16 +347,88 @@ class GateOversightsTest extends GateFixture {
         assertThat(gate(policy, "all/new")).isEqualTo(NOT_ENOUGH);
         run("kills", 1).of("3.6.16", REBUILD).in("all/old/a");
         assertThat(gate(policy, "all/new")).isEqualTo(SHIP);
+        run("kills", 2).in("all/old/b");
+        assertThat(gate(policy, "all/new")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(policy + waiving("own-baseline"), "all/new")).isEqualTo(SHIP);
     }
 
     @Test
     void a_program_that_was_built_again_after_the_runs_does_not_ship() {
-        Path program = write(directory.resolve("bin/etcd"), "tested");
-        run("kills", 1).of("3.6.17", Sha256.ofText("tested")).in("runs/a");
+        run("kills", 1).in("runs/a");
+        Path program = write(directory.resolve("bin/etcd"), BUILD);
 
         assertThat(gate("targets: [etcd]", "runs", "--candidate=" + program)).isEqualTo(SHIP);
         write(program, "built again");
         assertThat(gate("targets: [etcd]", "runs", "--candidate=" + program)).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd]", "runs")).isEqualTo(SHIP);
+        write(program(BUILD), "built again");
+        assertThat(gate("targets: [etcd]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("etcd has changed since");
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(minos("gate", "--init", "runs")).isZero();
+    }
+
+    @Test
+    void a_build_that_is_not_here_ships_only_by_its_digest() throws IOException {
+        run("kills", 1).in("runs/a");
+        FileTrees.delete(directory.resolve("builds"));
+
+        assertShipsOnlyWith("unchecked-build", "", "Files of the build of 1 run are not here");
+        assertThat(gate("{}", "runs", "--candidate=etcd@aaaaaaaa")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void a_violation_blocks_a_copy_of_its_build_although_the_original_has_changed() {
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/red");
+        run("kills", 2).with(Provenance.BUILD, record(write(directory.resolve("copy/etcd"), BUILD))).in("runs/green");
+        write(program(BUILD), "fixed");
+
+        assertThat(gate("{}", "runs")).isEqualTo(DO_NOT_SHIP);
+    }
+
+    @Test
+    void a_violation_is_found_at_any_depth_and_behind_links_that_form_a_loop() throws IOException {
+        run("kills", 1).in("runs/a");
+        Files.createSymbolicLink(directory.resolve("runs/loop"), Path.of("."));
+        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+
+        campaign("runs" + "/deep".repeat(40), Shard.WHOLE, run -> run.verdict(Verdict.INVALID));
+        assertThat(gate("{}", "runs")).isEqualTo(DO_NOT_SHIP);
+        FileTrees.delete(directory.resolve("runs" + "/deep".repeat(40) + "/runs"));
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_run_without_its_history_is_a_doubt_unless_a_hunt_has_deleted_that_with_this_verdict() throws IOException {
+        run("kills", 1).verdict(Verdict.INVALID).in("edited").verdict(Verdict.VALID).in("runs/a");
+        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+
+        Files.delete(directory.resolve("runs/a/pruned.txt"));
+        assertShipsOnlyWith("missing-history", "", "The history of 1 run is gone");
+        Files.copy(directory.resolve("edited/pruned.txt"), directory.resolve("runs/a/pruned.txt"));
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_file_that_only_the_crash_states_of_a_sweep_have_used_is_of_the_build() throws IOException {
+        sweep("runs", Verdict.VALID);
+        Path repair = write(program(BUILD).resolveSibling("repair"), "tested");
+        write(directory.resolve("runs/recording/build.json"), new ObjectMapper().writeValueAsString(record(repair)));
+        assertThat(gate("{}", "runs")).as(printed).isEqualTo(SHIP);
+
+        write(repair, "changed");
+
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
+    void a_waiver_names_one_doubt_and_nothing_else() {
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
+
+        assertThat(gate(waiving("degraded"), "runs")).isEqualTo(DO_NOT_SHIP);
+        assertThat(gate(waiving("degradde"), "runs")).isEqualTo(Main.USAGE);
+        assertThat(printed).contains("degraded").hasLineCount(1);
+        assertThat(gate(waiving("degraded, finding: x"), "runs")).isEqualTo(Main.USAGE);
     }
 
     @Test
@@ -417,11 +489,12 @@ class GateOversightsTest extends GateFixture {
         Path suite = write(directory.resolve("all.yaml"),
                 "{scenarios: [mine.yaml], targets: ['program:" + file + "'], seeds: 1}");
         FakeRun tested = run("kills", 1).with("target", "mine").without("targetVersion");
-        Sha256.facts(Stores.program("program:" + file).files()).forEach(tested::with);
+        tested.with(Provenance.BUILD, record(script))
+                .with(Provenance.SETTINGS, Map.of("values", Map.of("cluster.start", "sh store.sh {port}")));
         tested.in("runs/a").with("target", "alias").verdict(Verdict.INVALID).in("same-files");
         run("kills", 1).with("target", "mine").of("", REBUILD).verdict(Verdict.INVALID).in("before-the-fix");
 
-        assertThat(gate("{}", "runs", "before-the-fix", "--candidate=" + file)).isEqualTo(SHIP);
+        assertThat(gate("{}", "runs", "before-the-fix", "--candidate=" + file)).as(printed).isEqualTo(SHIP);
         assertThat(gate("{}", "runs", "same-files", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
         for (Object candidate : List.of(file, suite, "program:" + file)) {
             write(script, "fixed");
@@ -430,57 +503,50 @@ class GateOversightsTest extends GateFixture {
             assertThat(gate("{}", "runs", "--candidate=" + candidate)).isEqualTo(NOT_ENOUGH);
         }
         assertThat(gate("{}", "runs", "--candidate=" + script)).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("covers several files (sh, store.sh)");
         assertThat(gate("{}", "runs", "--candidate=absent.yaml")).isEqualTo(Main.USAGE);
-        gate("{}", "runs");
-        assertThat(printed).contains("note: The build may have changed");
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
     }
 
     @Test
     void a_stored_run_whose_digest_is_of_a_shell_or_an_interpreter_does_not_ship() {
-        run("kills", 1).with("targetFiles", "sh").in("shell");
-        run("kills", 1).with("targetFiles", "java, kv.properties").in("java");
-        run("kills", 1).with("targetFiles", "java, kv.jar").in("jar");
+        run("kills", 1).older().with("targetFiles", "sh").in("shell");
+        run("kills", 1).older().with("targetFiles", "java, kv.properties").in("java");
+        run("kills", 1).older().with("targetFiles", "java, kv.jar").in("jar");
+        String policy = "targets: [etcd@aaaaaaaa]" + waiving("older-minos");
 
-        assertThat(gate("{}", "jar")).isEqualTo(SHIP);
-        assertThat(gate("{}", "java")).isEqualTo(NOT_ENOUGH);
-        assertThat(gate("targets: [etcd@aaaaaaaa]", "shell")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(policy, "jar")).isEqualTo(SHIP);
+        assertThat(gate(policy, "java")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(policy, "shell")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("Its digest covers only sh, and not the store.");
     }
 
     @Test
     void a_stored_run_whose_digest_is_of_a_wrapper_does_not_ship_the_program_behind_it() {
         String wrapper = "#!/bin/sh\nexec python3 -m kv\n";
-        String program = "#!/usr/bin/python3\nimport kv\n";
-        run("kills", 1).of("3.6.17", Sha256.ofText(wrapper)).in("runs/a");
-        run("kills", 2).of("3.6.17", Sha256.ofText(program)).in("runs/b");
+        run("kills", 1).older().of("3.6.17", Sha256.ofText(wrapper)).in("runs/a");
 
         assertThat(gate("{}", "runs", "--candidate=" + write(directory.resolve("run"), wrapper))).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("Its digest covers run, and not what that script starts.");
-        assertThat(gate("{}", "runs/b", "--candidate=" + write(directory.resolve("kv"), program))).isEqualTo(SHIP);
+        assertThat(printed).contains("doubt: older-minos");
     }
 
     @Test
-    void the_digest_of_the_declared_files_still_pins_a_build_and_ties_an_older_violation_to_it() {
-        run("kills", 1).of("3.6.17", REBUILD)
-                .with("targetBuild", Map.of("declaredSha256", BUILD, "declaresProgram", true)).in("observed");
-        run("kills", 2).verdict(Verdict.INVALID).in("older");
+    void the_digest_of_the_declared_files_ties_an_older_violation_to_a_build() {
+        run("kills", 1).of("3.6.17", REBUILD).in("observed");
+        run("kills", 2).older().of("3.6.17", Sha256.ofText(REBUILD)).verdict(Verdict.INVALID).in("older");
 
-        assertThat(gate("targets: [etcd@aaaaaaaa]", "observed")).isEqualTo(SHIP);
         assertThat(gate("targets: [etcd@bbbbbbbb]", "observed")).isEqualTo(SHIP);
-        assertThat(gate("targets: [etcd@bbbbbbbb]", "observed", "older")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@bbbbbbbb]", "observed", "older")).isEqualTo(DO_NOT_SHIP);
     }
 
     @Test
     void runs_without_a_fault_ship_only_if_the_policy_says_so() {
-        run(own("mine", ""), 1).with("command", "./minos run m --set a=1 --set 'b=x y' --seed 1").in("runs/a");
+        run(own("mine", ""), 1).in("runs/a");
         run("smoke", 1).in("runs/b");
 
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("scenarios: [smoke, mine]", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("scenarios: [smoke]", "runs")).isEqualTo(SHIP);
         assertThat(gate("faults: 0", "runs")).isEqualTo(SHIP);
-        assertThat(printed).containsPattern("mine@\\w+ ran with --set a=1 --set 'b=x y'\\.");
     }
 
     @Test

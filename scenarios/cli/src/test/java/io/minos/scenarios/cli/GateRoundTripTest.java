@@ -18,11 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs of every kind meet the policy that {@code gate --init} drafts from them, unless they have a violation. */
+/** Runs of every kind meet the policy that {@code gate --init} drafts from them, unless they need a waiver. */
 class GateRoundTripTest extends GateFixture {
     private enum Kind {
         PLAIN, STORM, EPISODES, SWEEP, SWEEP_IN_A_RUN, SHRUNK_SWEEP, LONG_RUN, HUNT, CAMPAIGN, REGRESSION, MAELSTROM,
-        IMPORTED, ATTACHED
+        IMPORTED, ATTACHED;
+
+        boolean isDoubtful() {
+            return this == IMPORTED || this == ATTACHED;
+        }
     }
 
     @ParameterizedTest
@@ -30,7 +34,8 @@ class GateRoundTripTest extends GateFixture {
     void passing_runs_ship(Kind kind) {
         record(kind, Verdict.VALID);
 
-        assertThat(roundTrip()).as(printed).isEqualTo(SHIP);
+        assertThat(roundTrip()).as(printed).isEqualTo(kind.isDoubtful() ? NOT_ENOUGH : SHIP);
+        assertThat(withDraftedWaivers()).as(printed).isEqualTo(SHIP);
         assertThat(printed.contains("not counted")).as("only a regression repeats a seed: %s", printed)
                 .isEqualTo(kind == Kind.REGRESSION);
     }
@@ -41,11 +46,15 @@ class GateRoundTripTest extends GateFixture {
         record(kind, Verdict.INVALID);
 
         assertThat(roundTrip()).as(printed).isEqualTo(DO_NOT_SHIP);
-        assertThat(printed).doesNotContain("MISSING");
+        assertThat(printed.contains("MISSING")).as(printed).isEqualTo(kind.isDoubtful());
+        assertThat(withDraftedWaivers()).as(printed).isEqualTo(SHIP);
+    }
+
+    private int withDraftedWaivers() {
         minos("gate", "--init", "runs");
         String waived = printed.replaceAll("(?m)^(minos: .*|# (?=waivers:|  - ))", "").replaceAll("WH[OY]", "x")
                 .replace("YYYY-MM-DD", "9999-12-31");
-        assertThat(gate(waived, "runs")).as(printed).isEqualTo(SHIP);
+        return gate(waived, "runs");
     }
 
     @Test
@@ -98,7 +107,7 @@ class GateRoundTripTest extends GateFixture {
             }
             case HUNT -> hunt(verdict);
             case CAMPAIGN -> campaign("runs", Shard.WHOLE, run -> run.verdict(verdict));
-            case REGRESSION -> regressions("runs", "{failed: 8, runs: 10}", verdict);
+            case REGRESSION -> regressions("runs", "{failed: 20, runs: 20}", verdict);
             case MAELSTROM -> run("kills", 1).with("scenario", "g-counter").with("target", "./node.py")
                     .without("targetVersion").passing("g-counter", Map.of()).verdict(verdict).in("runs/1");
             case IMPORTED -> imported(verdict);

@@ -6,11 +6,14 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.reports.Caveats;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -24,6 +27,11 @@ final class ClusterFacts {
         facts.put("target", spec.program().name());
         facts.put("targetVersion", spec.program().version());
         facts.putAll(digest);
+        List<String> weaknesses = BuildSource.isBuiltIn(spec.program())
+                ? spec.program().documentedPromises(spec.program().flagsWhenJudged()).weaknesses() : List.of();
+        if (!weaknesses.isEmpty()) {
+            facts.put(Provenance.DOCUMENTED_WEAKNESSES, String.join("; ", weaknesses));
+        }
         if (spec.program().hasSparseRevisions()) {
             facts.put(RevisionMonotonic.SPARSE, "true");
         }

@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.scenarios.container.internal.ComposeProgram;
@@ -75,7 +76,8 @@ final class ContainerNode extends NodeProcess {
     }
 
     @Override
-    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables) throws IOException {
+    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables, Optional<FileWatch> watch)
+            throws IOException {
         if (start.isPresent()) {
             project.useImageOf((ComposeProgram) start.get().program(), service);
         }

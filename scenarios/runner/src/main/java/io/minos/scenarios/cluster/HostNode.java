@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Signal;
@@ -49,7 +50,8 @@ final class HostNode extends NodeProcess {
     }
 
     @Override
-    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables) throws IOException {
+    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables, Optional<FileWatch> watch)
+            throws IOException {
         lives++;
         // The node must end before its directory expires, or it would crash on its missing files.
         Duration timeout = host.heartbeatTimeout().multipliedBy(2).dividedBy(3);

@@ -44,7 +44,9 @@ import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Ports;
 import io.minos.nemesis.network.internal.PortLedger;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.reports.internal.CrashFiles;
+import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.cluster.internal.HeldNodes;
@@ -114,7 +116,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     /** Hashing the program takes as long as setting up the network, so it happens meanwhile. */
     private final CompletableFuture<Map<String, String>> digest;
     private final Map<StoreProgram, BuildSource> sources = Collections.synchronizedMap(new IdentityHashMap<>());
-    private final BuildObserver build;
+    private final Optional<BuildObserver> build;
     private final Placement placement;
     private final Roster roster;
     private final StoreNodes store;
@@ -161,6 +163,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             places = places(ledger);
             ledger.hold();
         }
+        build = observer(places);
         roster = new Roster(places.stream().map(place -> member(place, withheld)).toList(),
                 spec.founders().size());
         redirect = new LeaderRedirect(spec.founders().stream().filter(node -> !Backends.includes(node)).toList(),
@@ -176,11 +179,11 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             directAccess = placement.directAccess();
             return directAccess;
         });
-        build = new BuildObserver(() -> source(spec.program(), roster.founders().get(0)), this::observedNodes);
-        processes = new NodeLifecycle(roster, store, placement, build);
+        processes = new NodeLifecycle(roster, store, placement);
         movable = new MovableNodes(roster, store, placement, processes, ports.given());
-        Capabilities all = withStore(placement.stackOn(withProcesses())).with(NodeStates.class, movable);
-        capabilities = spec.program() instanceof ImageBuild ? all : all.with(BuildObserver.class, build);
+        Capabilities all = withStore(placement.stackOn(withProcesses())).with(NodeStates.class, movable)
+                .with(BuildSource.class, source(spec.program()));
+        capabilities = build.map(observer -> all.with(BuildObserver.class, observer)).orElse(all);
         atShutdown = new ShutdownHook("cluster-shutdown", this::abandon);
     }
 
@@ -203,18 +206,29 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         flags.putAll(spec.cluster().flags());
         var start = new StartLine(() -> placement.current(place), spec.program(), flags);
         return new Member(place, start, placement.process(place, start, withheld, log,
-                (status, wanted) -> processes.exited(place.name(), status, wanted)).startedBy(start));
+                (status, wanted) -> processes.exited(place.name(), status, wanted)).startedBy(start)
+                .watchedBy(() -> watch(place.name(), source(start.program()))));
     }
 
-    private BuildSource source(StoreProgram program, Member member) {
-        return sources.computeIfAbsent(program, first -> BuildSource.of(program, member.start()::lastCommand));
+    /** Returns nothing for containers, whose images are their build. */
+    private Optional<BuildObserver> observer(List<NodePlace> places) {
+        List<Path> output = Stream.concat(places.stream().map(place -> place.data().resolveSibling("")),
+                Stream.of(spec.directory(), AssertionCollector.directoryIn(spec.directory().resolveSibling(""))))
+                .toList();
+        return spec.program() instanceof ImageBuild ? Optional.empty()
+                : Optional.of(new BuildObserver(source(spec.program()), output, true));
     }
 
-    /** A container's image is its build. */
-    private List<BuildObserver.Node> observedNodes() {
-        return spec.program() instanceof ImageBuild ? List.of() : roster.alive().flatMap(member ->
-                member.process().pid().stream().mapToObj(pid -> new BuildObserver.Node(member.name(),
-                        placement.machine(member.name()), pid, source(member.start().started(), member)))).toList();
+    private BuildSource source(StoreProgram program) {
+        return sources.computeIfAbsent(program, BuildSource::of);
+    }
+
+    private Optional<FileWatch> watch(String node, BuildSource source) {
+        if (placement instanceof OtherHosts) {
+            build.ifPresent(observer -> observer.startsOn(node, placement.machine(node), source));
+            return Optional.empty();
+        }
+        return build.map(observer -> observer.watch(source));
     }
 
     private Map<String, Long> pids() {
@@ -237,7 +251,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                 .with(SystemUnderTest.class, this)
                 .with(Processes.class, processes)
                 .with(StuckMembers.class, processes.stuckMembers())
-                .with(Restarts.class, new PlannedRestarts(roster, store, placement, processes::launch, build))
+                .with(Restarts.class, new PlannedRestarts(roster, store, placement, processes::launch))
                 .with(LogFiles.class, node -> Optional.of(roster.member(node).process().log()));
     }
 
@@ -329,12 +343,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         journal = journal(recorder, ids);
         Map<String, String> announced = store.facts();
-        if (spec.program() instanceof BuildSource.Described) {
-            build.prepare(); // A file that a node creates is not of the build.
-        }
         movable.launchIfResumed(recorder);
         processes.startAll(recorder);
-        build.look();
+        build.ifPresent(BuildObserver::seal);
         capabilities.find(RecordedDisks.class).ifPresent(disks -> disks.all().forEach(RecordedDisk::endSetUp));
         if (mayStartAgain && !store.facts().equals(announced)) {
             throw new BypassRestart.GatewayOnly();

@@ -11,7 +11,6 @@ import io.minos.checker.internal.events.RestartFacts;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.scenarios.cluster.internal.PolicyRestarts;
-import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
@@ -49,7 +48,6 @@ final class NodeLifecycle implements Processes {
     private final Roster roster;
     private final StoreNodes store;
     private final Placement placement;
-    private final BuildObserver build;
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private final StuckMembers stuckMembers = new StuckMembers();
     private final PolicyRestarts policyRestarts = new PolicyRestarts(this, this::launchUnlessHeld);
@@ -64,11 +62,10 @@ final class NodeLifecycle implements Processes {
     /** How long each node usually takes to answer after its start. */
     private final Map<String, Long> startsNanos = new ConcurrentHashMap<>();
 
-    NodeLifecycle(Roster roster, StoreNodes store, Placement placement, BuildObserver build) {
+    NodeLifecycle(Roster roster, StoreNodes store, Placement placement) {
         this.roster = roster;
         this.store = store;
         this.placement = placement;
-        this.build = build;
     }
 
     /** Starts all nodes and returns when each of them serves. */
@@ -193,7 +190,6 @@ final class NodeLifecycle implements Processes {
 
     void launch(Member member) throws IOException {
         if (member.process().start()) {
-            build.verify();
             recordStart(member);
         }
     }
@@ -305,7 +301,6 @@ final class NodeLifecycle implements Processes {
         if (!givenUp.getAsBoolean()) {
             startsNanos.merge(node, System.nanoTime() - startNanos, (usual, last) -> (3 * usual + last) / 4);
             record(node, "ready", "");
-            build.lookAt(node);
         }
     }
 

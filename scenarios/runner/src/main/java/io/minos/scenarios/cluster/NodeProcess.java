@@ -5,6 +5,7 @@ import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
@@ -50,6 +51,7 @@ class NodeProcess {
     private Supplier<LogFormat> logs = () -> OlderProfiles.of("").logs();
     private Supplier<Optional<String>> stopSignal = Optional::empty;
     private Supplier<Map<String, String>> secrets = Map::of;
+    private Supplier<Optional<FileWatch>> watch = Optional::empty;
 
     /** With the same command each time. */
     NodeProcess(String node, List<String> command, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
@@ -75,6 +77,12 @@ class NodeProcess {
         secrets = start::secrets;
         stopSignal = () -> ProgramProfile.of(start.program().profile()).stopSignal();
         logs = () -> ProgramProfile.of(program.profile()).judging(program.name()).logs();
+        return this;
+    }
+
+    /** @param next is asked at each start, for the watch that learns which files the node uses */
+    synchronized NodeProcess watchedBy(Supplier<Optional<FileWatch>> next) {
+        watch = next;
         return this;
     }
 
@@ -104,7 +112,7 @@ class NodeProcess {
         stamper = stamps;
         TiedProcess started;
         try {
-            started = launch(builder, secrets.get());
+            started = launch(builder, secrets.get(), watch.get());
         } catch (IOException | RuntimeException e) {
             stamps.close();
             throw e;
@@ -116,9 +124,10 @@ class NodeProcess {
     }
 
     /** Starts the node's command, whose end is the node's. */
-    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables) throws IOException {
+    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables, Optional<FileWatch> watch)
+            throws IOException {
         builder.environment().putAll(variables);
-        return AssertionCollector.start(builder, log, TiedProcess::start);
+        return AssertionCollector.start(builder, log, ready -> TiedProcess.start(ready, watch));
     }
 
     /** Waits until the log has all output of a process that has ended, if the process does not write it itself. */

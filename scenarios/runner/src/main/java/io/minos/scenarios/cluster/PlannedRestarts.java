@@ -1,7 +1,6 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.fault.Restarts;
-import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
@@ -26,16 +25,14 @@ final class PlannedRestarts implements Restarts {
     private final StoreNodes store;
     private final Placement placement;
     private final Launch launch;
-    private final BuildObserver build;
     /** The programs that each node ran before, the last first. */
     private final Map<String, Deque<StoreProgram>> before = new HashMap<>();
 
-    PlannedRestarts(Roster roster, StoreNodes store, Placement placement, Launch launch, BuildObserver build) {
+    PlannedRestarts(Roster roster, StoreNodes store, Placement placement, Launch launch) {
         this.roster = roster;
         this.store = store;
         this.placement = placement;
         this.launch = launch;
-        this.build = build;
     }
 
     @Override
@@ -100,7 +97,6 @@ final class PlannedRestarts implements Restarts {
         if (away.isEmpty()) {
             Member member = roster.member(node);
             if (member.process().isAlive()) {
-                build.lookBeforeStop(node);
                 member.process().stop(STOP_SECONDS);
             }
             change.run();

@@ -1,11 +1,13 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.crash.RecordedDisk;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -24,9 +26,12 @@ final class RecordedNode extends NodeProcess {
     }
 
     @Override
-    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables) throws IOException {
+    TiedProcess launch(ProcessBuilder builder, Map<String, String> variables, Optional<FileWatch> watch)
+            throws IOException {
         disk.beforeStart();
-        TiedProcess started = super.launch(builder.command(placed.apply(disk.command(builder.command()))), variables);
+        Optional<FileWatch> ofReaper = disk.serve(watch) ? Optional.empty() : watch;
+        TiedProcess started =
+                super.launch(builder.command(placed.apply(disk.command(builder.command()))), variables, ofReaper);
         try {
             disk.started(started.root().pid());
         } catch (IOException e) {

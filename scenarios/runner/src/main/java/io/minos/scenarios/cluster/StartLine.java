@@ -17,7 +17,6 @@ final class StartLine {
     private final Supplier<NodePlace> place;
     private final Map<String, String> flags;
     private StoreProgram program;
-    private StoreProgram started;
     private boolean joins;
     private List<String> lastCommand = List.of();
 
@@ -30,7 +29,6 @@ final class StartLine {
     StartLine(Supplier<NodePlace> place, StoreProgram program, Map<String, String> flags) {
         this.place = place;
         this.program = program;
-        this.started = program;
         this.flags = Map.copyOf(flags);
         flags.forEach(Secrets::learn);
     }
@@ -93,20 +91,10 @@ final class StartLine {
             words.add("env");
             variables.forEach((name, value) -> words.add(name + "=" + value));
         }
-        started = program;
         lastCommand = joins ? program.commandToJoin(now, all) : program.command(now, all);
         Secrets.learn(lastCommand.stream().filter(word -> !word.contains("\n")).toList()); // The others are scripts.
         words.addAll(lastCommand);
         return words;
-    }
-
-    /** Returns the program of its last start. */
-    synchronized StoreProgram started() {
-        return started;
-    }
-
-    synchronized List<String> lastCommand() {
-        return lastCommand;
     }
 
     /** Returns the store's last command; empty if it is a shell script, which tells a reader little. */

@@ -126,10 +126,15 @@ public final class Sha256 {
 
     /** As {@link #facts}, for a store whose build consists of files or of container images. */
     public static Map<String, String> factsOfBuild(StoreProgram program) {
-        return program instanceof ImageBuild build ? new TreeMap<>(Map.of(
+        if (!(program instanceof ImageBuild build)) {
+            return facts(program.files());
+        }
+        Map<String, String> facts = new TreeMap<>(Map.of(
                 Provenance.SHA256, combined(Stream.concat(build.images().values().stream(),
                         build.mountedConfiguration().stream()).toList()),
-                Provenance.FILES, String.join(", ", build.images().keySet()))) : facts(program.files());
+                Provenance.FILES, String.join(", ", build.images().keySet())));
+        build.buildDoubt().ifPresent(doubt -> facts.put(Provenance.IMAGE_DOUBT, doubt));
+        return facts;
     }
 
     /** Returns the facts by which a run names the build that consists of these files; none if it has no digest. */

@@ -8,6 +8,7 @@ import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.composer.internal.CommandLauncher;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.files.PrunedHistory;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.suite.Ending;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class RunPruning {
         if (!keepHistory && !run.needsConfirmation() && !isExample(run, others)) {
             FileTrees.delete(directory.resolve(NODES));
             FileTrees.delete(directory.resolve(TestCommandsWorkload.KIND));
+            PrunedHistory.mark(directory);
             Files.deleteIfExists(directory.resolve(Reports.HISTORY));
             Files.deleteIfExists(directory.resolve(StoredCertificate.FILE));
             if (Files.exists(directory.resolve(Reports.TIMELINE))) {

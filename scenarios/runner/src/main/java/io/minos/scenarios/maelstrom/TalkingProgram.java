@@ -2,7 +2,7 @@ package io.minos.scenarios.maelstrom;
 
 import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.process.OpenWatch;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.BufferedInputStream;
@@ -57,7 +57,7 @@ public final class TalkingProgram implements Closeable {
 
     /** The same in another directory, with more environment variables, and with a watch for the files that it uses. */
     public static TalkingProgram start(List<String> command, Path log, Path directory, Map<String, String> variables,
-            Optional<OpenWatch> watch) throws IOException {
+            Optional<FileWatch> watch) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectError(Artifacts.outputTo(log));
         builder.environment().putAll(variables);
         return new TalkingProgram(

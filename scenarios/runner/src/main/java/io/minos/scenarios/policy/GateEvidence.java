@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.gate.Evidence;
 import io.minos.reports.gate.Evidence.BuiltInScenario;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.catalogue.Catalogue;
@@ -25,6 +26,20 @@ public final class GateEvidence {
 
     public static Evidence in(List<Path> directories, List<RecordedRun> baseline) {
         return of(RecordedRuns.asFound(directories), directories, baseline);
+    }
+
+    /** Returns the runs in the directories. That of a sweep has the files that its crash states have used too. */
+    public static RecordedRuns runsIn(List<Path> directories) {
+        RecordedRuns found = RecordedRuns.asFound(directories);
+        return new RecordedRuns(found.runs().stream().map(Sweeps::withLaterBuild).toList(), found.unusable(),
+                found.copies(), found.copied());
+    }
+
+    /** Returns whether the run has played a built-in scenario unchanged. */
+    static boolean isBuiltIn(RecordedRun run) {
+        String name = run.scenario().toLowerCase(Locale.ROOT);
+        return Catalogue.names().contains(name)
+                && builtIn(Catalogue.scenario(name)).sha256().equals(new Provenance(run).scenarioSha256());
     }
 
     /** @param found the runs in the directories */

@@ -3,6 +3,7 @@ package io.minos.scenarios.policy;
 import io.minos.checker.internal.format.Key;
 import io.minos.checker.internal.format.YamlOutput;
 import io.minos.reports.RunFacts;
+import io.minos.reports.gate.Doubt;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.internal.finding.Baseline;
@@ -56,7 +57,7 @@ public final class PolicyText {
                 "The longest outage and recovery: twice what these runs measured, and at least 10s.");
         yaml.comment("How much slower than in earlier runs the store may be.");
         yaml.comment("performance: {baseline: DIRECTORY, p50: 25%}");
-        yaml.waivers(baseline.missing(draft.findings(), "", ""));
+        yaml.waivers(baseline.missing(draft.findings(), "", ""), draft.doubts());
         return yaml.text.toString();
     }
 
@@ -72,13 +73,14 @@ public final class PolicyText {
         text.append(YamlOutput.lines(Map.of(key.name(), value)));
     }
 
-    private void waivers(List<Baseline.Accepted> found) {
-        comment("Findings that do not hold up the release, beside those of --baseline"
-                + (found.isEmpty() ? ", such as:" : "; these runs have:"));
+    private void waivers(List<Baseline.Accepted> found, List<Doubt> doubts) {
+        comment("Findings and doubts that do not hold up the release, beside those of --baseline"
+                + (found.isEmpty() && doubts.isEmpty() ? ", such as:" : "; these runs have:"));
         comment("waivers:");
-        List<String> subjects = found.isEmpty() ? List.of("stale-read") : found.stream()
+        List<String> subjects = found.isEmpty() && doubts.isEmpty() ? List.of("stale-read") : found.stream()
                 .map(entry -> YamlOutput.quoted(entry.finding())
                         + (entry.with().isEmpty() ? "" : ", with: " + YamlOutput.inBraces(entry.with()))).toList();
         subjects.forEach(each -> comment("  - {finding: " + each + ", reason: WHY, owner: WHO, until: YYYY-MM-DD}"));
+        doubts.forEach(each -> comment("  - {doubt: " + each.text() + ", reason: WHY, owner: WHO, until: YYYY-MM-DD}"));
     }
 }

@@ -18,6 +18,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.internal.RunBacking;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.files.PrunedHistory;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.runner.Run;
@@ -40,11 +41,13 @@ final class Reverification {
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(60);
 
     private final Judgement stored;
+    private final boolean isPruned;
     private final Map<String, CheckResult> checks = new LinkedHashMap<>();
     private RunBacking backing = RunBacking.CERTIFICATE;
 
-    private Reverification(Judgement stored) {
-        this.stored = stored;
+    private Reverification(RecordedRun run) {
+        stored = run.judgement();
+        isPruned = PrunedHistory.isMarked(run.directory(), stored);
         stored.checks().forEach(check -> checks.put(check.check(), check));
     }
 
@@ -54,7 +57,7 @@ final class Reverification {
     }
 
     private static RecordedRun of(RecordedRun run) {
-        var reverification = new Reverification(run.judgement());
+        var reverification = new Reverification(run);
         List<Path> parts = parts(run);
         parts.forEach(part -> reverification.verify(part, parts.size() == 1));
         return new RecordedRun(run.directory(), reverification.judgement());
@@ -72,7 +75,7 @@ final class Reverification {
     private void verify(Path directory, boolean isWholeRun) {
         Path history = Reports.history(directory);
         if (!Files.isRegularFile(history)) {
-            backing = RunBacking.RESULT_ALONE;
+            backing = isPruned ? RunBacking.PRUNED : RunBacking.RESULT_ALONE;
             return;
         }
         try {

@@ -10,7 +10,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
-import java.io.File;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 final class Sweeps {
     private static final String FILE = "sweep.json";
     private static final String RECORDING = "recording";
-    private static final int DEPTH_MAX = 8;
     private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory());
 
     private final Map<Path, RecordedRun> given = new LinkedHashMap<>();
@@ -44,7 +43,8 @@ final class Sweeps {
         Stream.concat(runs.runs().stream(), runs.copied().stream())
                 .forEach(run -> given.put(absolute(run.directory()), run));
         sweeps.unusable.addAll(runs.unusable());
-        Stream.concat(directories.stream().flatMap(directory -> below(absolute(directory), DEPTH_MAX, given)),
+        Stream.concat(directories.stream().flatMap(directory -> RecordedRuns.directoriesIn(absolute(directory)).stream()
+                                .filter(below -> !given.containsKey(below))),
                         given.keySet().stream().filter(run -> run.endsWith(RECORDING)).map(Path::getParent))
                 .distinct().filter(sweep -> Files.exists(sweep.resolve(FILE))).toList()
                 .forEach(sweep -> sweeps.read(sweep, runs));
@@ -52,11 +52,18 @@ final class Sweeps {
                 sweeps.unusable, runs.copies(), runs.copied());
     }
 
-    private static Stream<Path> below(Path directory, int depth, Map<Path, RecordedRun> runs) {
-        File[] entries = depth == 0 || runs.containsKey(directory) ? null
-                : directory.toFile().listFiles(File::isDirectory);
-        return Stream.concat(Stream.of(directory), Stream.ofNullable(entries).flatMap(Stream::of).sorted()
-                .flatMap(entry -> below(entry.toPath(), depth - 1, runs)));
+    /** Returns the run with the build's files as the end of its sweep knew them; as it is, if it has no sweep. */
+    static RecordedRun withLaterBuild(RecordedRun run) {
+        Path file = run.directory().resolve(BuildObserver.LATER_RECORD);
+        if (!Files.exists(file)) {
+            return run;
+        }
+        try {
+            return GateEvidence.with(run, Provenance.BUILD, BoundedJson.read(JSON, file, Map.class));
+        } catch (IOException | HarnessFailure e) {
+            return GateEvidence.with(run, Provenance.BUILD,
+                    Map.of(Provenance.DOUBT, file + " cannot be read. Restore it, or repeat the sweep."));
+        }
     }
 
     /** A sweep that may hide a violation is not listed as a run, so no allowance for UNKNOWN runs covers it. */

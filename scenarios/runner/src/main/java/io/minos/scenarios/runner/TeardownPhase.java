@@ -9,7 +9,6 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.internal.HeldNodes;
-import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.runner.internal.hold.HeldLogs;
@@ -29,7 +28,6 @@ final class TeardownPhase {
     static void endRequests(RunContext run) {
         if (run.isSealed()) return;
         run.stopProbe();
-        run.cluster.capability(BuildObserver.class).ifPresent(BuildObserver::look);
         run.cluster.requestCounter().ifPresent(requests -> requests.recordIn(run.recorder));
         run.phases.enter(Phase.DONE);
     }

@@ -188,6 +188,11 @@ public final class ScenarioFile {
         return values;
     }
 
+    /** Returns the flags in the file that a target names; nothing if it names no file. */
+    public static Map<String, String> flagsOfTarget(String target) {
+        return TargetFile.of(target).map(file -> file.cluster().flags()).orElse(Map.of());
+    }
+
     /** Returns the parameters that a file declares, with their defaults. */
     public static Map<String, String> defaults(String file, String yaml) {
         return unfilled(file, yaml, top -> new TreeMap<>(top.get(ScenarioForm.PARAMETERS)));

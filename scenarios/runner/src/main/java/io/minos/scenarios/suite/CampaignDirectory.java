@@ -14,6 +14,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.runs.Provenance;
+import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.internal.UntestedFaults;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,7 +52,6 @@ public final class CampaignDirectory implements AutoCloseable {
 
     private static final String LOCK = ".lock";
     private static final String FIRST_ATTEMPT = "unknown-1.html";
-    private static final int DEPTH_MAX = 8;
     private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory());
 
     private final Path directory;
@@ -117,24 +116,8 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** Returns the campaigns at any place below a directory, in the order of their paths. */
     public static List<Path> below(Path directory) throws IOException {
-        return below(directory, DEPTH_MAX);
-    }
-
-    private static List<Path> below(Path directory, int depth) throws IOException {
-        List<Path> found = new ArrayList<>();
-        boolean isCampaign = Files.exists(directory.resolve(CampaignState.FILE));
-        if (isCampaign) {
-            found.add(directory);
-        }
-        if (depth > 0 && Files.isDirectory(directory)) {
-            boolean isRun = Files.exists(directory.resolve(Reports.HISTORY));
-            for (Path entry : FileTrees.entries(directory).stream().filter(Files::isDirectory).toList()) {
-                if (!(isCampaign && entry.endsWith(RUNS)) && !(isRun && entry.endsWith("nodes"))) {
-                    found.addAll(below(entry, depth - 1));
-                }
-            }
-        }
-        return found;
+        return !Files.isDirectory(directory) ? List.of() : RecordedRuns.directoriesIn(directory).stream()
+                .filter(each -> Files.exists(each.resolve(CampaignState.FILE))).toList();
     }
 
     /**

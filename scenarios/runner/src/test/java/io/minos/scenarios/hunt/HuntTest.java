@@ -491,7 +491,7 @@ class HuntTest extends HuntFixture {
         assertThat(run(10).resolve("history.jsonl")).exists();
         for (long seed : List.of(11L, 12L)) {
             assertThat(run(seed).toFile().list()).containsExactlyInAnyOrder("scenario.yaml", "result.json",
-                    "report.html", "timeline.html", "hunt-run.json");
+                    "report.html", "timeline.html", "hunt-run.json", "pruned.txt");
             assertThat(run(seed).resolve("timeline.html")).content().contains("deleted the history");
         }
     }

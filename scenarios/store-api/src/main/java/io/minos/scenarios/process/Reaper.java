@@ -2,7 +2,7 @@ package io.minos.scenarios.process;
 
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
-import io.minos.nemesis.process.OpenWatch;
+import io.minos.nemesis.process.FileWatch;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,10 +32,10 @@ final class Reaper extends Process {
     private volatile boolean hasSurvivor;
 
     /** @param adopts whether daemons stay its descendants */
-    Reaper(ProcessBuilder command, boolean adopts, Optional<OpenWatch> watch) throws IOException {
+    Reaper(ProcessBuilder command, boolean adopts, Optional<FileWatch> watch) throws IOException {
         List<String> words = new ArrayList<>(List.of("perl", "-e",
-                watch.isPresent() ? OpenWatch.FILTER + OpenWatch.SCRIPT + TiedProcess.REAPER : TiedProcess.REAPER,
-                adopts ? "1" : "0", errorsOf(command), watch.map(OpenWatch::argument).orElse("")));
+                watch.isPresent() ? FileWatch.FILTER + FileWatch.SCRIPT + TiedProcess.REAPER : TiedProcess.REAPER,
+                adopts ? "1" : "0", errorsOf(command), watch.map(FileWatch::argument).orElse("")));
         words.addAll(command.command());
         var builder = new ProcessBuilder(words).directory(command.directory()).redirectInput(command.redirectInput())
                 .redirectOutput(command.redirectOutput());
@@ -73,7 +73,7 @@ final class Reaper extends Process {
                 : (command.redirectError().type() == Redirect.Type.APPEND ? ">>" : ">") + file.getAbsolutePath();
     }
 
-    private void readRecords(Optional<OpenWatch> watch) {
+    private void readRecords(Optional<FileWatch> watch) {
         String complaint = "perl has ended";
         try (var texts = new Scanner(perl.getErrorStream(), StandardCharsets.UTF_8).useDelimiter("\0")) {
             while (texts.hasNext()) {

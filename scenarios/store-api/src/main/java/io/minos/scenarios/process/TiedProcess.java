@@ -1,7 +1,7 @@
 package io.minos.scenarios.process;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.process.OpenWatch;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import java.io.IOException;
@@ -33,14 +33,14 @@ public final class TiedProcess {
     }
 
     /** Starts it without input, and tells the watch which files it uses. */
-    public static TiedProcess start(ProcessBuilder builder, Optional<OpenWatch> watch) throws IOException {
+    public static TiedProcess start(ProcessBuilder builder, Optional<FileWatch> watch) throws IOException {
         TiedProcess started = startWithInput(builder, watch);
         started.root.getOutputStream().close();
         return started;
     }
 
     /** Starts it with whatever is written to {@link #root} as its input. */
-    public static TiedProcess startWithInput(ProcessBuilder builder, Optional<OpenWatch> watch) throws IOException {
+    public static TiedProcess startWithInput(ProcessBuilder builder, Optional<FileWatch> watch) throws IOException {
         return new TiedProcess(new Reaper(builder, true, watch));
     }
 

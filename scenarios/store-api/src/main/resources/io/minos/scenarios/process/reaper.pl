@@ -3,12 +3,12 @@
 # It exits with the command's status. Reaper.java starts it.
 #
 # Arguments: whether to adopt orphans; the command's standard error, as `>FILE`, `>>FILE` or `&` for its output; the
-# directories for open-watch.pl, if that script comes before this one; and the command.
+# directories for file-watch.pl, if that script comes before this one; and the command.
 # Its own standard error gets records, each of which is a letter and a text between two NULs:
 #   P PID       the command's process; this is the first record
 #   L PROCESS   a process that had left the command's tree, or that outlived the command
 #   U           a process does not die
-# and those of open-watch.pl.
+# and those of file-watch.pl.
 use strict;
 
 my ($adopts, $errors, $unwatched, @command) = @ARGV;

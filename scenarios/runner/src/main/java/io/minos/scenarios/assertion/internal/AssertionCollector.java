@@ -47,11 +47,16 @@ public final class AssertionCollector implements Closeable {
 
     private AssertionCollector(Path run) throws IOException {
         this.run = run.toAbsolutePath().normalize();
-        directory = Files.createDirectories(this.run.resolve(".assertions"));
+        directory = Files.createDirectories(directoryIn(this.run));
         // A node may run as another user. It can reach its directory, and cannot list the random names of the others.
         File shared = directory.toFile();
         hidesNames = shared.setReadable(false, false) && shared.setReadable(true, true);
         creations = watchService(directory);
+    }
+
+    /** Returns the directory into which the processes of a run write their assertions. */
+    public static Path directoryIn(Path run) {
+        return run.resolve(".assertions");
     }
 
     /** Begins to serve the processes whose logs lie in this run directory. */

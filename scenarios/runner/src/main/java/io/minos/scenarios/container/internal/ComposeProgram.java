@@ -11,7 +11,7 @@ import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.process.InetSocket;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildSource;
-import io.minos.scenarios.identity.internal.MountedFiles;
+import io.minos.scenarios.identity.internal.MachineFiles;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.Journal;
@@ -42,11 +42,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A store whose nodes a Compose file describes. Another store lends it its clients, guarantees and profile. */
-public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Shapes.Declaring, ImageBuild {
+public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Shapes.Declaring, ImageBuild,
+        BuildSource.Described {
     private static final Pattern VERSION = Pattern.compile("\\d++\\.\\d++\\.\\d++");
-    /** Images with a system or an interpreter, and no store. */
-    private static final Pattern BASE_IMAGE = Pattern.compile("(.*/)?(python|pypy|node|ruby|perl|php|golang|rust"
-            + "|openjdk|eclipse-temurin|amazoncorretto|alpine|busybox|debian|ubuntu)([:@].*)?");
 
     /** As the Compose file has it. */
     private final ComposeStack original;
@@ -220,7 +218,7 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     public Map<String, String> images() {
         Map<String, String> digests = byImage(stack::imageSha256);
         digests.putAll(mountedCode());
-        BuildSource source = BuildSource.of(described, List::of);
+        BuildSource source = BuildSource.of(described);
         for (Path listed : source.listed()) {
             digests.put(source.home().relativize(listed).toString(), Sha256.of(listed).orElseThrow(
                     () -> section().refusal("cluster.build names " + listed + ", which is missing or unreadable")));
@@ -230,17 +228,53 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     @Override
     public List<String> mountedConfiguration() {
-        return stack.model.services().values().stream().flatMap(ComposeService::bindMounts)
-                .flatMap(mount -> MountedFiles.sha256(Path.of(ComposeService.text(mount.path("source")))).stream())
+        return mountedSources().filter(source -> !isCheckout(source)).flatMap(source -> Sha256.of(source).stream())
                 .toList();
     }
 
     @Override
-    public Map<String, String> imageIds() {
-        Map<String, String> ids = byImage(stack::imageId);
-        boolean runsMountedCode = ids.keySet().stream().anyMatch(name -> BASE_IMAGE.matcher(name).matches())
-                && !mountedCode().isEmpty();
-        return runsMountedCode ? Map.of() : ids;
+    public Optional<String> buildDoubt() {
+        return mountedSources().filter(source -> isCheckout(source) || Sha256.of(source).isEmpty()).findFirst()
+                .filter(source -> BuildSource.of(described).listed().isEmpty())
+                .map(source -> "Minos cannot see which files of " + source + " the containers use, and cannot hash "
+                        + "them all. List the files and directories of the build under cluster.build.");
+    }
+
+    /** Returns what the containers see of this machine's files, without those of its system. */
+    private Stream<Path> mountedSources() {
+        return stack.model.services().keySet().stream().flatMap(service -> stack.mounts.of(service).stream())
+                .filter(mount -> mount.declared().path("type").asText().equals("bind")
+                        && mount.kind() != IsolatedMounts.Kind.EMPTY_VOLUME)
+                .map(mount -> Path.of(ComposeService.text(mount.declared().path("source")))).distinct()
+                .filter(source -> !MachineFiles.isIgnored(source) && !MachineFiles.isSystem(source));
+    }
+
+    /** A job writes its logs and runs into the directory of its scenario, or into one above. */
+    private boolean isCheckout(Path source) {
+        return BuildSource.of(described).home().startsWith(source) || Path.of("").toAbsolutePath().startsWith(source);
+    }
+
+    /** Its settings are the commands, variables and inline configuration that the Compose file gives. */
+    @Override
+    public BuildSource source() {
+        BuildSource file = BuildSource.of(described);
+        Map<String, String> settings = new TreeMap<>(file.settings());
+        stack.model.services().forEach((name, service) -> {
+            for (String field : List.of("entrypoint", "command")) {
+                List<String> words = ComposeService.texts(service.definition().path(field));
+                if (!words.isEmpty()) {
+                    settings.put("cluster.compose." + name + "." + field, String.join(" ", words));
+                }
+            }
+            service.definition().path("environment").properties().forEach(variable -> settings.put("cluster.compose."
+                    + name + ".environment." + variable.getKey(), ComposeService.text(variable.getValue())));
+        });
+        stack.model.root().path("configs").properties().forEach(config -> settings.put(
+                "cluster.compose.configs." + config.getKey(), config.getValue().has("file")
+                        ? Sha256.of(Path.of(ComposeService.text(config.getValue().get("file")))).orElse("")
+                        : stack.secrets.content("configs", config.getKey()).orElse("")));
+        return new BuildSource(name(), file.home(), List.of(), file.listed(), List.of(), settings, file.defaults(),
+                file.remedy());
     }
 
     private Map<String, String> byImage(Function<ComposeService, String> digest) {

@@ -1,335 +1,273 @@
 package io.minos.scenarios.identity.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.reports.runs.Provenance;
-import io.minos.reports.runs.internal.SystemPrograms;
-import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
-import io.minos.scenarios.identity.internal.ProgramDirectory.Entry;
-import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.identity.internal.RecordedBuild.Entry;
+import io.minos.scenarios.identity.internal.RecordedBuild.Role;
+import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.image.ImageBuild;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** A build as it is now. It tells whether a run has tested it, by the files that the run has recorded. */
+/** A build as it is now. It tells whether a run has tested it, by hashing again the files that the run has recorded. */
 public final class CandidateBuild {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** How the build of a run relates to the candidate. */
-    public enum Relation { SAME, UNKNOWN, OTHER }
+    /** How the build of a run relates to the candidate. A later constant outweighs an earlier one. */
+    public enum Relation {
+        SAME,
+        /** What is here is the same, but the run's files are not all here. */
+        UNCHECKED,
+        /** A pass is no evidence for the candidate, and the candidate may have the bug that a violation shows. */
+        UNKNOWN,
+        /** Something that the nodes have used has changed. */
+        OTHER
+    }
 
     /** @param reason sentences on why the run is no evidence for the candidate; empty if it tested the same build */
     public record Match(Relation relation, String reason) {
-        static final Match SAME = new Match(Relation.SAME, "");
-
-        static Match other(String reason) {
-            return new Match(Relation.OTHER, reason);
-        }
+        public static final Match SAME = new Match(Relation.SAME, "");
 
         static Match unknown(String reason) {
-            return new Match(Relation.UNKNOWN, reason);
+            return new Match(Relation.UNKNOWN, reason + " Repeat the run.");
+        }
+
+        public boolean isSame() {
+            return relation == Relation.SAME || relation == Relation.UNCHECKED;
+        }
+
+        /** Returns the weightier of the two, or else this one. */
+        public Match and(Match other) {
+            return other.relation.compareTo(relation) > 0 ? other : this;
         }
     }
 
-    private final BuildSource source;
-    private final NamedCode named;
-    /** The digests under which a run without a record of its files has tested it. The present one comes first. */
-    private final List<String> declaredDigests;
-    private final Map<BuildFile, Optional<String>> digests = new HashMap<>();
-    private final Map<ProgramDirectory, Map<String, Entry>> listings = new HashMap<>();
-    private final Map<BuildFile, String> own = new LinkedHashMap<>();
+    private final String store;
+    private final Path home;
+    private final List<Path> named;
+    private final String declaredSha256;
+    /** If the candidate is known only from a run, the states of its files, for those that are not on this machine. */
+    private final Optional<Map<Path, String>> recorded;
+    private final boolean isImage;
+    private final Map<Path, String> states = new HashMap<>();
+    /** The digests of the files that its runs have used. */
+    private final Set<String> used = new HashSet<>();
 
-    private CandidateBuild(BuildSource source, List<String> declaredDigests) {
-        this.source = source;
-        this.declaredDigests = declaredDigests;
-        named = new NamedCode(source);
-        Stream.concat(source.ownDeclared().stream(), named.files().stream())
-                .forEach(file -> file.sha256().ifPresent(sha256 -> own.put(file, sha256)));
+    private CandidateBuild(String store, Path home, List<Path> named, String declaredSha256,
+            Optional<Map<Path, String>> recorded, boolean isImage) {
+        this.store = store;
+        this.home = home;
+        this.named = named;
+        this.declaredSha256 = declaredSha256;
+        this.recorded = recorded;
+        this.isImage = isImage;
     }
 
     public static CandidateBuild of(BuildSource source) {
-        return new CandidateBuild(source, List.of(source.declaredSha256()));
-    }
-
-    /** Returns the build that has this program, script, jar or directory. */
-    public static CandidateBuild ofFile(Path file) {
-        return of(BuildSource.ofFile(file));
+        return new CandidateBuild(source.store(), source.home(), source.named().stream()
+                .map(path -> source.home().resolve(RecordedBuild.key(path, source.home())).normalize()).toList(),
+                source.declaredSha256(), Optional.empty(), false);
     }
 
     public static CandidateBuild of(StoreProgram program) {
-        if (program instanceof ImageBuild images) {
-            Path here = Path.of("");
-            return new CandidateBuild(new BuildSource(program.name(), here, List.of(), List.of(), List.of(), here, ""),
-                    List.of(Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""),
-                            Sha256.combined(List.copyOf(images.images().values())),
-                            Sha256.combined(List.copyOf(images.imageIds().values()))));
-        }
-        return of(BuildSource.of(program, () -> command(program)));
+        return program instanceof ImageBuild ? new CandidateBuild(program.name(), BuildSource.of(program).home(),
+                List.of(), Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""), Optional.empty(), true)
+                : of(BuildSource.of(program));
     }
 
-    /**
-     * Asks for the command of a node that is never started. The store may write files into its data directory.
-     *
-     * @return no words if the store has no command for such a node
-     */
-    private static List<String> command(StoreProgram program) {
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-        List<InetSocketAddress> peers = Collections.nCopies(Math.max(1, program.peerPorts()), address);
-        try {
-            Path place = Files.createTempDirectory("minos-candidate-");
-            try {
-                return program.command(new NodePlace("n1", Files.createDirectory(place.resolve("n1")), peers, address,
-                        Map.of("n1", peers), OptionalLong.empty()), program.flagsWhenJudged()).stream()
-                        .filter(word -> !word.contains(place.toString())).toList();
-            } finally {
-                FileTrees.delete(place);
+    /** Returns the build that lies where a run has found it; nothing if the run has not recorded its files. */
+    public static Optional<CandidateBuild> inPlace(TestedBuild tested) {
+        return tested.files().map(files -> {
+            Map<Path, String> states = new HashMap<>();
+            files.entries().stream().filter(entry -> entry.role() != Role.LISTED)
+                    .forEach(entry -> states.put(files.home().resolve(entry.path()).normalize(), entry.state()));
+            return new CandidateBuild(tested.build().store(), files.home(), files.named().stream()
+                    .map(path -> files.home().resolve(path).normalize()).toList(), files.declaredSha256(),
+                    Optional.of(states), false);
+        });
+    }
+
+    /** Returns the build that has this program, script, jar or directory where the first of these runs had its like. */
+    public static CandidateBuild ofFile(Path file, List<TestedBuild> runs) {
+        Path given = MachineFiles.real(file.toAbsolutePath().resolveSibling("")).resolve(file.getFileName());
+        String sha256 = FileState.whole(given);
+        for (RecordedBuild files : runs.stream().flatMap(tested -> tested.files().stream()).toList()) {
+            Optional<String> same = files.entries().stream().filter(entry -> entry.state().equals(sha256))
+                    .map(Entry::path).min(Comparator.comparing(path -> !files.named().contains(path)));
+            if (same.isPresent()) {
+                Path old = files.home().resolve(same.get()).normalize();
+                Path moved = given.resolveSibling(old.resolveSibling("").relativize(files.home())).normalize();
+                Path home = Path.of(same.get()).isAbsolute() && !Files.isDirectory(moved) ? files.home() : moved;
+                return new CandidateBuild("", home, files.named().stream().map(path -> path.equals(same.get()) ? given
+                        : home.resolve(path).normalize()).toList(), files.declaredSha256(), Optional.empty(), false);
             }
-        } catch (IOException | RuntimeException e) {
-            return List.of();
         }
+        return new CandidateBuild("", given.resolveSibling(""), List.of(given), sha256, Optional.empty(), false);
     }
 
     /** Returns the store's name; an empty text if only a file of the build is known. */
     public String store() {
-        return source.store();
+        return store;
     }
 
-    /** Returns a declared file that cannot be read. */
+    public Path home() {
+        return home;
+    }
+
+    /** Returns a named file that cannot be read. */
     public Optional<Path> unreadable() {
-        return source.declared().stream().filter(file -> Sha256.of(file).isEmpty()).findFirst();
+        return named.stream().filter(file -> state(file).matches(FileState.ABSENT + "|" + FileState.UNREADABLE))
+                .findFirst();
     }
 
     /** Returns a digest of the files that are known without a run. */
     public String sha256() {
-        List<String> declared = source.ownDeclared().stream().map(own::get).toList();
-        List<String> others = new ArrayList<>(own.values());
-        others.removeAll(declared);
-        String sha256 = ObservedBuild.combined(declaredDigests.get(0), others);
-        return sha256.isEmpty() ? named.commandSha256() : sha256;
+        return Sha256.ofText(declaredSha256 + named.stream().map(this::state).toList());
     }
 
-    /** Compares it with the build that a run began with. */
-    public Match compareInitial(Provenance run) {
-        return compare(run, run.fact(Provenance.SHA256), run.facts().get(Provenance.BUILD));
+    /** Takes note of the files that a run of this build has used. */
+    public void learnFrom(TestedBuild tested) {
+        tested.files().ifPresent(files -> files.usedDigests().forEach(used::add));
     }
 
-    /** Compares it with the build that an upgrade ended on. */
-    public Match compareFinal(Provenance run) {
-        return compare(run, run.fact(Provenance.FINAL_SHA256), run.facts().get(Provenance.FINAL_BUILD));
+    /** Returns whether a run has used a file that the runs of this build use too. */
+    public boolean sharesFileWith(TestedBuild tested) {
+        return tested.files().stream().flatMap(RecordedBuild::usedDigests).anyMatch(used::contains);
     }
 
-    private Match compare(Provenance run, String sha256, @Nullable Object record) {
-        if (record == null) {
-            Match match = compareDigest(run, sha256);
-            return match.equals(Match.SAME) ? compareTimes(run, source.ownDeclared()) : match;
+    public Match compare(TestedBuild tested) {
+        Optional<RecordedBuild> files = tested.files();
+        if (files.isEmpty()) {
+            return tested.hasFiles() ? Match.unknown("Its record of the build's files is damaged.") : byDigest(tested);
+        } else if (isImage) {
+            return new Match(Relation.OTHER, "It did not run the candidate's images.");
+        } else if (tested.run().isMixed() && !files.get().doubt().isEmpty()) {
+            return new Match(Relation.UNKNOWN, files.get().doubt());
         }
-        JsonNode json = JSON.valueToTree(record);
-        try {
-            RecordedBuild tested = RecordedBuild.of(json);
-            boolean hasChanged = run.isMixed() && !tested.doubt().isEmpty();
-            Match match = hasChanged || !json.has("files") ? Match.unknown(tested.doubt()) : compareFiles(tested);
-            return match.equals(Match.SAME) && !json.has(RecordedBuild.DIRECTORIES)
-                    ? compareTimes(run, tested.files().keySet()) : match;
-        } catch (IllegalArgumentException damaged) {
-            return Match.unknown("Its record of the build's files is damaged. Repeat the run.");
-        }
+        return compare(files.get());
     }
 
-    /** An older Minos hashed only the declared files. */
-    private Match compareDigest(Provenance run, String sha256) {
-        Optional<String> doubt = run.buildDoubt();
-        if (sha256.isEmpty() || doubt.isPresent()) {
-            return Match.unknown(doubt.orElse("It has no digest of its build. Repeat the run."));
-        } else if (!declaredDigests.contains(sha256)) {
-            return Match.other("");
+    private Match byDigest(TestedBuild tested) {
+        String sha256 = tested.build().sha256();
+        if (sha256.isEmpty() || tested.run().buildDoubt().isPresent()) {
+            return new Match(Relation.UNKNOWN,
+                    tested.run().buildDoubt().orElse("It has no digest of its build. Repeat the run."));
+        } else if (sha256.equals(declaredSha256)) {
+            return recorded.isPresent() ? new Match(Relation.UNCHECKED, "") : Match.SAME;
         }
-        List<BuildFile> declared = source.ownDeclared().stream()
-                .filter(file -> !SystemPrograms.isConfiguration(file.name())).toList();
-        boolean onlyWrappers = !declared.isEmpty() && declared.stream().allMatch(named::isShellScript);
-        return onlyWrappers && (named.startsInterpreter() || !declared.containsAll(named.files()))
-                ? Match.unknown("Its digest covers " + declared.get(0).name() + ", and not what that script starts. "
-                        + "Repeat the run.") : Match.SAME;
+        return isImage && !tested.run().facts().containsKey(Provenance.SETTINGS)
+                ? Match.unknown("An older Minos made it, and hashed the mounted files in another way.")
+                : new Match(Relation.OTHER, "");
     }
 
-    /** An older Minos hashed no directory, so only their times show that the other files there are unchanged. */
-    private Match compareTimes(Provenance run, Collection<BuildFile> hashed) {
-        Instant started = run.started().orElse(Instant.MAX);
-        Set<Path> known = hashed.stream().flatMap(file -> file.members().stream()).collect(Collectors.toSet());
-        for (ProgramDirectory directory : source.directories()) {
-            if (source.isVouchedFor() || directory.scope() == ProgramDirectory.Scope.PARENT) {
-                continue;
-            }
-            try {
-                for (String name : directory.names()) {
-                    Path file = directory.path().resolve(name);
-                    if (!known.contains(file) && Files.getLastModifiedTime(file).toInstant().isAfter(started)) {
-                        return Match.unknown("An older Minos made it, and did not hash " + file + ", which has been "
-                                + "written since. Repeat the run.");
-                    }
-                }
-            } catch (IOException e) {
-                return Match.unknown(directory.path() + " " + e.getMessage() + ". " + source.remedy());
+    private Match compare(RecordedBuild files) {
+        Map<String, Path> places = pair(files);
+        Set<Path> written = files.entries().stream().filter(entry -> entry.state().equals(FileState.WRITTEN))
+                .map(entry -> locate(entry.path(), files, places)).collect(Collectors.toSet());
+        Match match = named.stream().filter(path -> !places.containsValue(path) && !written.contains(path)).findFirst()
+                .map(path -> Match.unknown("Its command did not name " + path + ".")).orElse(Match.SAME);
+        boolean isHere = files.machine().isEmpty() || files.machine().equals(MachineFiles.ID);
+        boolean hasCompared = isHere;
+        for (Entry entry : files.entries()) {
+            Path place = entry.role() == Role.SYSTEM ? files.home().resolve(entry.path())
+                    : locate(entry.path(), files, places);
+            // Another machine's system, and what it has installed outside the build's home, need not be here.
+            boolean isOfMachine = entry.role() == Role.SYSTEM || (Path.of(entry.path()).isAbsolute()
+                    && !files.named().contains(entry.path()) && !Files.exists(place));
+            if (!entry.state().equals(FileState.WRITTEN) && (isHere || !isOfMachine)) {
+                hasCompared |= FileState.isDigest(entry.state());
+                match = match.and(compare(entry, place, files, written));
             }
         }
-        return Match.SAME;
+        return hasCompared ? match : match.and(new Match(Relation.UNCHECKED, ""));
     }
 
-    private Match compareFiles(RecordedBuild tested) {
-        Path home = tested.home();
-        if (store().isEmpty()) {
-            Optional<BuildFile> same = tested.files().keySet().stream()
-                    .filter(file -> declaredDigests.contains(tested.files().get(file))).findFirst();
-            if (same.isEmpty()) {
-                return Match.other("");
-            }
-            home = same.get().path().resolveSibling(".").normalize();
+    private Match compare(Entry entry, Path place, RecordedBuild files, Set<Path> written) {
+        String then = entry.state();
+        boolean isElsewhere = recorded.isPresent() && !Files.exists(place) && !then.equals(FileState.ABSENT);
+        String now = isElsewhere ? (entry.role() == Role.LISTED ? then : recorded.get().getOrDefault(place, then))
+                : switch (entry.role()) {
+                    case SYSTEM -> FileState.stamp(place);
+                    case LISTED -> DirectoryListing.describeAgain(DirectoryListing.entries(place).stream()
+                            .filter(path -> !written.contains(path)).toList(), then);
+                    case USED, EXAMINED -> FileState.isDigest(then) && Files.isDirectory(place)
+                            ? FileState.whole(place) : state(place);
+                };
+        if (now.equals(then) || (FileState.isDigest(then) && now.startsWith(then))) {
+            return isElsewhere ? new Match(Relation.UNCHECKED, "") : Match.SAME;
+        } else if (entry.role() == Role.LISTED) {
+            return Match.unknown("The nodes listed " + place + ", which has other entries now.");
+        } else if (then.equals(FileState.ABSENT)) {
+            return Match.unknown("The nodes looked for " + place + ", which exists now.");
+        } else if (now.equals(FileState.ABSENT) || now.equals(FileState.UNREADABLE)) {
+            return Match.unknown(place + " cannot be read here.");
         }
-        List<Match> differences = new ArrayList<>();
-        Map<Path, Path> moves = moves(tested);
-        for (Map.Entry<BuildFile, String> file : tested.files().entrySet()) {
-            difference(file.getKey(), file.getValue(), home, moves).ifPresent(differences::add);
-        }
-        for (TestedDirectory directory : tested.directories()) {
-            differences.addAll(differences(directory, place(directory, home, moves), tested.isVouchedFor()));
-        }
-        differences.addAll(additions(tested));
-        return differences.stream().filter(match -> match.relation() == Relation.OTHER).findFirst()
-                .or(() -> differences.stream().findFirst()).orElse(Match.SAME);
+        // A new wrapper may have taken the place of the program in the command, and still start that program.
+        boolean isStillRun = files.named().contains(entry.path()) && used.contains(then);
+        return entry.role() == Role.USED && FileState.isDigest(then) && !isStillRun
+                ? new Match(Relation.OTHER, place + " has changed since.")
+                : Match.unknown(place + " has changed since, which may or may not change the store.");
     }
 
-    /**
-     * Returns the directories that the commands have left, each with the one to which they lead now, as when a link or
-     * the PATH has changed. A program that has moved loads the libraries beside its new place.
-     */
-    private Map<Path, Path> moves(RecordedBuild tested) {
-        Map<Path, Path> moves = new TreeMap<>(Comparator.<Path>naturalOrder().reversed());
-        named.places().forEach((name, now) -> {
-            Path from = tested.places().getOrDefault(name, now);
-            for (Path to = now; !from.equals(to) && from.getParent() != null && to.getParent() != null;) {
-                moves.put(from, to);
-                if (!Objects.equals(from.getFileName(), to.getFileName())) break;
-                from = from.getParent();
-                to = to.getParent();
-            }
-        });
-        return moves;
+    private String state(Path path) {
+        return states.computeIfAbsent(path, FileState::of);
     }
 
-    /**
-     * Looks for a file of the run among those that the candidate names, then beside a program that has moved, then in
-     * the candidate's home, and then where it was.
-     *
-     * @param moves has each directory before its parent
-     */
-    private Optional<Match> difference(BuildFile file, String sha256, Path home, Map<Path, Path> moves) {
-        if (own.entrySet().stream().anyMatch(each -> each.getValue().equals(sha256)
-                && (each.getKey().name().equals(file.name()) || source.ownDeclared().contains(each.getKey())))) {
-            return Optional.empty();
-        }
-        var moved = new BuildFile(source.home().resolve(home.relativize(file.path())), file.pattern());
-        Optional<BuildFile> beside = moves.keySet().stream().filter(file.path()::startsWith).findFirst()
-                .map(from -> new BuildFile(moves.get(from).resolve(from.relativize(file.path())), file.pattern()));
-        BuildFile present = beside.orElse(Files.exists(moved.path()) ? moved : file);
-        Optional<String> now = digests.computeIfAbsent(present, BuildFile::sha256);
-        if (now.isEmpty()) {
-            return Optional.of(Match.unknown("It ran " + file + ", and " + present + " cannot be read here. Restore "
-                    + "that, or repeat the run."));
-        }
-        if (file.holdsTests() && !now.get().equals(sha256)) {
-            return Optional.of(Match.unknown(present + " has changed since, which may or may not have changed the "
-                    + "store. Repeat the run."));
-        }
-        return now.get().equals(sha256) ? Optional.empty() : Optional.of(Match.other(beside.isPresent()
-                ? "It did not run " + present + "." : present + " has changed since."));
-    }
-
-    /** Looks for a directory of the run as for a file. It has moved if one of its files is at the new place. */
-    private Path place(TestedDirectory tested, Path home, Map<Path, Path> moves) {
-        Path old = tested.directory().path();
-        Path moved = source.home().resolve(home.relativize(old)).normalize();
-        if (old.equals(home) && !store().isEmpty()) {
-            return moved;
-        }
-        return Optional.ofNullable(moves.get(old)).orElse(tested.files().keySet().stream()
-                .anyMatch(name -> Files.exists(moved.resolve(name))) ? moved : old);
-    }
-
-    private List<Match> differences(TestedDirectory tested, Path place, boolean isDeclared) {
-        var directory = new ProgramDirectory(place, tested.directory().scope());
-        try {
-            if (directory.scope() == ProgramDirectory.Scope.PARENT) {
-                return tested.differences(place, tested.relisted(place), isDeclared);
-            } else if (!listings.containsKey(directory)) {
-                listings.put(directory, directory.list());
-            }
-            return tested.differences(place, listings.getOrDefault(directory, Map.of()), isDeclared);
-        } catch (IOException e) {
-            return List.of(Match.unknown(place + " " + e.getMessage() + " now. " + source.remedy()));
-        }
-    }
-
-    /** Returns what the candidate has and the run had not. */
-    private List<Match> additions(RecordedBuild tested) {
-        List<Match> additions = new ArrayList<>();
-        if (!source.isVouchedFor() && source.commands().contains(List.<String>of())) {
-            additions.add(Match.unknown("Minos cannot tell what the store starts now. " + source.remedy()));
-        }
-        if (!store().isEmpty() && !declaredDigests.contains(tested.declaredSha256())) {
-            additions.add(tested.isVouchedFor() == source.isVouchedFor() ? Match.other("")
-                    : Match.unknown("It declared other files as its build. Repeat the run."));
-        }
-        for (BuildFile file : named.files()) {
-            if (!tested.files().containsValue(own.get(file)) && !tested.unhashed().contains(file.name())) {
-                additions.add(SystemPrograms.isConfiguration(file.name())
-                        ? Match.unknown("It did not read " + file + ". Repeat the run.")
-                        : Match.other("It did not run " + file + "."));
+    /** Finds the candidate's file for each that the run's command named: by place, content, name, and then order. */
+    private Map<String, Path> pair(RecordedBuild files) {
+        Map<String, String> contents = new HashMap<>();
+        files.entries().stream().filter(entry -> FileState.isDigest(entry.state()))
+                .forEach(entry -> contents.put(entry.path(), entry.state()));
+        List<BiPredicate<String, Path>> likenesses = List.of(
+                (old, now) -> locate(old, files, Map.of()).equals(now),
+                (old, now) -> state(now).equals(contents.get(old)),
+                (old, now) -> contents.containsKey(old) && stem(Path.of(old)).equals(stem(now)),
+                (old, now) -> files.named().size() == named.size() && contents.containsKey(old));
+        Map<String, Path> places = new HashMap<>();
+        for (BiPredicate<String, Path> isLike : likenesses) {
+            for (String old : files.named()) {
+                named.stream().filter(now -> !places.containsKey(old) && !places.containsValue(now)
+                        && isLike.test(old, now)).findFirst().ifPresent(now -> places.put(old, now));
             }
         }
-        for (BuildFile file : named.testClassPath()) {
-            if (!tested.files().containsValue(digests.computeIfAbsent(file, BuildFile::sha256).orElse(""))) {
-                additions.add(Match.unknown("It did not run " + file + ", which the tests have now. Repeat the run."));
-            }
+        return places;
+    }
+
+    /** Returns a file's name without its version. */
+    private static String stem(Path file) {
+        return String.valueOf(file.getFileName()).replaceAll("[\\d.]", "");
+    }
+
+    /** Returns where the candidate has a file of the run. One outside the home may have been copied along with it. */
+    private Path locate(String key, RecordedBuild files, Map<String, Path> places) {
+        Path old = Path.of(key);
+        if (places.containsKey(key)) {
+            return places.get(key);
+        } else if (recorded.isEmpty() && files.onPath().contains(key) && old.isAbsolute()) {
+            return Executables.filesOf(List.of(String.valueOf(old.getFileName())), home).stream().findFirst()
+                    .orElse(old).toAbsolutePath().normalize();
+        } else if (!old.isAbsolute() || home.equals(files.home())) {
+            return home.resolve(old).normalize();
         }
-        if (!store().isEmpty() && !source.commands().isEmpty()) {
-            tested.places().keySet().stream().filter(name -> !named.places().containsKey(name)).findFirst()
-                    .ifPresent(name -> additions.add(Match.unknown("It ran " + name + ", which the start command does "
-                            + "not find now. Put it on the PATH, or where the command looks.")));
-        }
-        if (!store().isEmpty() && !named.commandSha256().equals(tested.commandSha256())) {
-            named.directories().stream().filter(name -> !tested.hasDirectory(name)).findFirst().ifPresent(other ->
-                    additions.add(Match.other("Its command did not name " + source.home().resolve(other) + ".")));
-        }
-        return additions;
+        Path moved = home.resolve(files.home().relativize(old)).normalize();
+        Path directory = moved.resolveSibling("");
+        return Files.exists(moved) || (Files.isDirectory(directory) && !home.startsWith(directory)) ? moved : old;
     }
 
     /** Returns why a run of a campaign or hunt is no evidence for any of these builds. */
     public static Optional<String> objection(List<CandidateBuild> builds, Provenance run) {
-        List<Match> matches = builds.stream().map(build -> build.compareInitial(run)).toList();
+        List<Match> matches = builds.stream().map(build -> build.compare(new TestedBuild(run, false))).toList();
         if (matches.isEmpty()) {
             return Optional.empty();
-        } else if (matches.contains(Match.SAME)) {
+        } else if (matches.stream().anyMatch(Match::isSame)) {
             return run.buildDoubt();
         }
         Match first = matches.get(0);

@@ -1,5 +1,5 @@
 /**
- * Identifies the build that a run has tested. {@link BuildObserver} records the files that the nodes run, and
+ * Identifies the build that a run has tested. {@link BuildObserver} records the files that the nodes use, and
  * {@link CandidateBuild} compares that record with the files as they are now.
  */
 @NullMarked

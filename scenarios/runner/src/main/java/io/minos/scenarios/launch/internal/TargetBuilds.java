@@ -8,6 +8,7 @@ import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.identity.internal.CandidateBuild;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.plan.BuildSettings;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
@@ -24,11 +25,21 @@ public final class TargetBuilds {
     private TargetBuilds() {}
 
     public static CandidateBuild of(RunEnvironment environment, Scenario.Cluster cluster) {
+        return cluster.isMaelstrom() ? CandidateBuild.of(source(environment, cluster))
+                : CandidateBuild.of(environment.program(cluster.target()));
+    }
+
+    /** Returns the settings with which the cluster's store would run. */
+    public static Map<String, String> settings(RunEnvironment environment, Scenario.Cluster cluster) {
+        return BuildSettings.of(cluster.target(), cluster.flags(), source(environment, cluster));
+    }
+
+    private static BuildSource source(RunEnvironment environment, Scenario.Cluster cluster) {
         if (!cluster.isMaelstrom()) {
-            return CandidateBuild.of(environment.program(cluster.target()));
+            return BuildSource.of(environment.program(cluster.target()));
         }
         MaelstromProgram program = MaelstromFile.of(cluster);
-        return CandidateBuild.of(BuildSource.of(program.title(), program.command(), program.directory()));
+        return BuildSource.of(program.title(), program.command(), program.directory());
     }
 
     /**

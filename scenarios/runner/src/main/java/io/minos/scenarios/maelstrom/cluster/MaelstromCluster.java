@@ -18,6 +18,7 @@ import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
+import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -64,6 +65,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     private final Workload workload;
     private final Path directory;
     private final Network network;
+    private final BuildSource source;
     private final BuildObserver build;
     private final FirstFailure failure = new FirstFailure();
     private final Map<String, NodeProgram> running = new ConcurrentHashMap<>();
@@ -83,14 +85,15 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         this.directory = directory;
         network = new Network(program.names(), program.network(), random.nextLong(), traffic);
         Services.join(network, random.nextLong());
-        BuildSource source = BuildSource.of(program.title(), program.command(), program.directory());
-        build = new BuildObserver(() -> source, () -> running.entrySet().stream().map(node ->
-                new BuildObserver.Node(node.getKey(), Host.HERE, node.getValue().process().pid(), source)).toList());
+        source = BuildSource.of(program.title(), program.command(), program.directory());
+        build = new BuildObserver(source,
+                List.of(directory, AssertionCollector.directoryIn(directory.resolveSibling(""))), false);
     }
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
-        return Optional.of(type == Nodes.class ? this : build).filter(type::isInstance).map(type::cast);
+        return Optional.of(type == Nodes.class ? this : type == BuildSource.class ? source : build)
+                .filter(type::isInstance).map(type::cast);
     }
 
     Capabilities capabilities() {
@@ -137,17 +140,14 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         this.recorder = recorder;
-        build.prepare();
         launch(nodes());
-        build.look();
+        build.seal();
     }
 
     @Override
     public void start(String node) throws IOException {
         if (!running.containsKey(node)) {
-            build.verify();
             launch(List.of(node));
-            build.lookAt(node);
         }
     }
 
@@ -157,7 +157,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         for (String node : nodes) {
             Path data = Files.createDirectories(data(node));
             TalkingProgram process = TalkingProgram.start(program.command(), log(node), program.directory(),
-                    Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.empty());
+                    Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.of(build.watch(source)));
             process.process().onExit().thenRun(new LogStamper(log(node))::close);
             ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
             running.put(node, new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));

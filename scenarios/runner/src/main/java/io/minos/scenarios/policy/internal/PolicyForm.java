@@ -16,20 +16,24 @@ import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.gate.Amount;
-import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.gate.CoverageDemand;
+import io.minos.reports.gate.Doubt;
 import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Bugs;
 import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.gate.Policy.RunLimits;
+import io.minos.reports.gate.Policy.Waiver;
 import io.minos.reports.gate.Sensitivity;
 import io.minos.reports.gate.Speed;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.scenarios.scenario.internal.OutageKeys;
 import io.minos.scenarios.sweep.internal.SweepCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,8 +120,8 @@ public final class PolicyForm {
             Types.integer(0, Integer.MAX_VALUE).wanted("a whole number such as 2"),
             "At most this many runs may be UNKNOWN.").orElse(0).from(Policy::unknown).always();
     private static final Key<String> LOST_WRITES = SECTION.key("lostWrites", Types.choice("allow", "unknown"),
-            "A run that declares `durable: false` may lose writes and still be VALID. With `unknown`, the gate treats a"
-            + " run that did lose writes as UNKNOWN.").orElse("allow").needsValue();
+            "A run that declares `durable: false` may lose writes and still be VALID. If it did lose writes, `allow`"
+            + " waives that [doubt](#doubts), and `unknown` makes the run UNKNOWN.").byDefault("a doubt").needsValue();
     public static final Key<Map<Measure, Duration>> LIMITS = SECTION.key("limits",
             OutageKeys.SECTION.mapAt(PolicyForm::listed, limits -> limits),
             "The counted runs must show that no [outage](service.md#outages) was longer than these limits."
@@ -146,7 +150,7 @@ public final class PolicyForm {
     private static final Key<Bugs> BUGS = SECTION.key("bugs", RARITY,
             "Enough runs must have had no violation to rule out a bug of a given rarity.");
     private static final Key<List<Mapping>> WAIVERS = SECTION.key("waivers", Types.list(WaiverForm.SECTION),
-            "Each [waiver](#waivers) lets the build ship with one known finding.").orElse(List.of());
+            "Each [waiver](#waivers) lets the build ship with one known finding or doubt.").orElse(List.of());
 
     private PolicyForm() {}
 
@@ -182,12 +186,17 @@ public final class PolicyForm {
                 .forEach(name -> requireCheck.accept(top.at(key), name));
         requireChecks.accept(CHECKS, top.get(CHECKS).keySet());
         requireChecks.accept(PROVED, top.get(PROVED));
+        List<Waiver> waivers = new ArrayList<>();
+        top.get(WAIVERS).forEach(waiver -> waivers.add(WaiverForm.read(waiver, requireCheck)));
+        String lostWrites = top.find(LOST_WRITES).orElse("");
+        if (lostWrites.equals("allow")) {
+            waivers.add(Waiver.of(Doubt.LOST_WRITES, "lostWrites: allow", top.file(), LocalDate.MAX));
+        }
         return new Policy(top.file(), top.get(SCENARIOS), top.get(TARGETS), top.get(CHECKS),
                 given(top, Amount.values(), AMOUNTS), top.get(UNKNOWN), top.get(LIMITS),
-                top.find(PERFORMANCE).orElse(null), top.find(BUGS).orElse(null),
-                top.get(WAIVERS).stream().map(waiver -> WaiverForm.read(waiver, requireCheck)).toList(),
+                top.find(PERFORMANCE).orElse(null), top.find(BUGS).orElse(null), waivers,
                 new RunLimits(top.find(MAX_AGE), minDurations(top)), top.get(COVERAGE), top.get(HUNT),
-                top.get(PROVED).stream().distinct().toList(), top.get(LOST_WRITES).equals("allow"),
+                top.get(PROVED).stream().distinct().toList(), !lostWrites.equals("unknown"),
                 top.get(ASSERTIONS));
     }
 

@@ -10,19 +10,19 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.plan.BuildSettings;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.TimedLoad;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
-import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,22 +65,20 @@ public final class RunEvent {
         if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             recordFinalProgram(scenario, facts);
         }
-        recordParameters(scenario, facts);
+        system.capability(BuildSource.class).ifPresent(source -> recordSettings(scenario, options, source, facts));
         scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
         scenario.allFaults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
         system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }
 
-    /** The defaults are recorded too, because the store's file is no part of its build and may change. */
-    private static void recordParameters(Scenario scenario, ObjectNode facts) {
-        String target = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next()
-                : scenario.cluster().target();
-        Map<String, String> values =
-                ScenarioFile.parametersOfTarget(Upgrades.isImage(target) ? scenario.cluster().target() : target);
-        if (!values.isEmpty()) {
-            values.forEach(facts.putObject(Provenance.PARAMETERS)::put);
-        }
+    /** Records the settings of the build that the run counts for. */
+    private static void recordSettings(Scenario scenario, Options options, BuildSource initial, ObjectNode facts) {
+        String first = scenario.cluster().target();
+        String last = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next() : first;
+        boolean isSame = last.equals(first) || Upgrades.isImage(last);
+        BuildSettings.ofRun(isSame ? first : last, scenario.cluster().flags(), options.written().cluster().flags(),
+                isSame ? initial : BuildSource.of(Upgrades.program(scenario, last))).addTo(facts);
     }
 
     /** Records which build the upgrades leave the cluster with when the load ends: a gate counts the run for it. */

@@ -95,8 +95,8 @@ public final class ProgramKeys {
             + " under `{prefix}` when a run on an [existing cluster](attach.md#your-own-store) ends.");
     public static final Key<List<String>> BUILD = SECTION.key("build",
             Types.oneOrList(Types.TEXT.described("path", Map.of())), "These files and directories"
-            + " [make up the store's build](policy.md#declaring-a-build). A gate counts a run only for the build that"
-            + " the run tested.").byDefault("what the nodes run").needsValue();
+            + " [belong to the store's build](policy.md#declaring-a-build), and stand for the files that Minos cannot"
+            + " see the nodes open.").byDefault("what the nodes open").needsValue();
     public static final Key<List<PlacedText>> PORTS = SECTION.key("ports", Types.list(PlacedText.type("text")),
             "Nodes reach each other on the ports with these names, whose numbers Minos chooses. Include `client` if"
             + " nodes also reach each other on the port for clients.").byDefault("`[peer]`");

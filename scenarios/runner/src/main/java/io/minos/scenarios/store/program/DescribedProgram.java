@@ -93,8 +93,7 @@ record DescribedProgram(Programs programs)
 
     @Override
     public List<Path> files() {
-        return Stream.concat(starts().flatMap(start -> Executables.filesOf(start, programs.directory()).stream()),
-                programs.build().stream()).distinct().toList();
+        return source().declared();
     }
 
     private Stream<List<String>> starts() {
@@ -107,10 +106,23 @@ record DescribedProgram(Programs programs)
 
     @Override
     public BuildSource source() {
-        Stream<List<String>> join = Stream.ofNullable(programs.commands().get("join")).map(Template::words);
-        return new BuildSource(name(), programs.directory(), files(), programs.build(),
-                Stream.concat(starts(), join).toList(), programs.directory(),
-                "List the files and directories of the build under cluster.build.");
+        Map<String, Template> commands = new TreeMap<>(programs.commands());
+        commands.keySet().removeIf(name -> !name.matches("join|\\w+\\.start"));
+        commands.put("start", programs.start());
+        programs.setup().ifPresent(setup -> commands.put("setup", setup));
+        Map<String, String> settings = new TreeMap<>();
+        commands.forEach((name, command) ->
+                settings.put("cluster." + name, BuildSource.text(command.words(), programs.directory())));
+        programs.layout().files().forEach((path, text) -> settings.put("cluster.files." + path, text));
+        programs.layout().lists().entrySet().stream().filter(list -> programs.uses(list.getKey())).forEach(list ->
+                settings.put("cluster.lists." + list.getKey(), list.getValue().of() + " " + list.getValue().ofRole()
+                        + " " + list.getValue().each() + list.getValue().separator().orElse("")));
+        Map<String, String> defaults = new TreeMap<>(flagsWhenJudged());
+        if (!defaults.isEmpty()) {
+            settings.put("cluster.profile",
+                    defaults.entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
+        }
+        return BuildSource.of(name(), programs.directory(), starts().toList(), programs.build(), settings, defaults);
     }
 
     @Override

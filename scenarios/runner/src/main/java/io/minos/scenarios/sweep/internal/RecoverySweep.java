@@ -17,9 +17,11 @@ import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.summary.CommandSummary;
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.plan.Plan;
@@ -268,6 +270,11 @@ public final class RecoverySweep {
             jobs.await();
         }
         FileTrees.delete(directory.resolve(JOBS));
+        Optional<BuildObserver> build = trial.cluster().capability(BuildObserver.class);
+        if (build.isPresent()) {
+            Reports.replace(options.directory().resolve(BuildObserver.LATER_RECORD),
+                    build.get().facts(recording.history().run()).path(Provenance.BUILD) + "\n");
+        }
         if (result.outcome() != Verdict.INVALID && !result.isInexact()) {
             order.missedAimInRecovery()
                     .ifPresent(point -> result.doubt("No recovery reached the point \"" + point + "\"."));

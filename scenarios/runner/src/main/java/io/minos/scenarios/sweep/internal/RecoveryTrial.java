@@ -133,7 +133,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
             } finally {
                 assertions.stopRecording();
                 cluster.stopRecording();
-                cluster.capability(BuildObserver.class).ifPresent(build -> build.recordAgainIn(writer, recorded.run()));
+                cluster.capability(BuildObserver.class).ifPresent(build -> build.recordIn(writer, recorded.run()));
                 copyLogs(directory); // A node may complain when it sees the others die.
                 cluster.killAll();
             }

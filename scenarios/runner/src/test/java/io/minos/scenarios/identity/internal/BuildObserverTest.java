@@ -7,37 +7,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.F;
-import io.minos.checker.history.HistoryReader;
-import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Section;
+import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.baseline.internal.BaselineFile;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.CandidateBuild.Match;
 import io.minos.scenarios.identity.internal.CandidateBuild.Relation;
-import io.minos.scenarios.policy.internal.PolicyForm;
+import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.store.Executables;
+import io.minos.scenarios.store.Journal;
+import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,10 +52,8 @@ class BuildObserverTest {
     @TempDir
     private Path temporary;
     private Path home;
-    private Host host = Host.HERE;
-    private final List<Process> nodes = new ArrayList<>();
+    private boolean servesClients;
     private final ObjectNode header = JSON.createObjectNode();
-    private List<BuildObserver.Node> running = List.of();
 
     @BeforeAll
     static void compile() throws IOException {
@@ -113,6 +105,7 @@ class BuildObserverTest {
         write("../shared/Outside.pm", "1;\n");
         write("../shared/outside.mjs", "");
         write("../shared/kv.conf", "");
+        write("conf.d/a.conf", "");
         write("../shared/kv.pl", "require './' . 'kv.pl';\n");
     }
 
@@ -133,68 +126,39 @@ class BuildObserverTest {
         assertThat(file.toFile().setExecutable(isExecutable)).isTrue();
     }
 
-    @AfterEach
-    void endNodes() {
-        for (Process node : nodes) {
-            node.descendants().forEach(ProcessHandle::destroyForcibly);
-            node.destroyForcibly();
-        }
-    }
-
     private BuildSource source(String script, String... listed) {
         List<String> command = List.of("sh", "-c", script.replace("java ", JAVA + " -XX:TieredStopAtLevel=1 "));
-        List<Path> paths = Stream.of(listed).map(home::resolve).toList();
-        return new BuildSource("kv", home,
-                Stream.concat(Executables.filesOf(command, home).stream(), paths.stream()).toList(), paths,
-                List.of(command), home, "Declare it.");
+        return source(command, listed);
+    }
+
+    private BuildSource source(List<String> command, String... listed) {
+        return BuildSource.of("kv", home, List.of(command), Stream.of(listed).map(home::resolve).toList(),
+                Map.of("command", String.join("\0", command)), Map.of());
     }
 
     private BuildObserver start(BuildSource source) throws IOException {
-        try (Stream<Path> files = Files.walk(temporary)) {
-            for (Path file : files.toList()) {
-                Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(60)));
-            }
-        }
-        var observer = new BuildObserver(() -> source, () -> running);
-        observer.prepare();
-        launch(source);
-        observer.look();
+        var observer = new BuildObserver(source, List.of(Files.createDirectories(temporary.resolve("run/nodes"))),
+                servesClients);
+        live(observer, source);
+        observer.seal();
         return observer;
     }
 
-    private void launch(BuildSource source) throws IOException {
-        var builder = new ProcessBuilder(source.commands().get(0)).directory(home.toFile());
+    /** Starts a node, and kills it when it has printed its line. */
+    private void live(BuildObserver observer, BuildSource source) throws IOException {
+        var builder = new ProcessBuilder(source.settings().get("command").split("\0")).directory(home.toFile());
         builder.environment().put("WAIT", "echo; read x");
-        Process node = builder.start();
-        nodes.add(node);
-        assertThat(node.getInputStream().read()).as("the node's line").isEqualTo('\n');
-        running = List.of(new BuildObserver.Node("n1", host, node.pid(), source));
-    }
-
-    @Test
-    void a_further_history_repeats_the_record_until_a_known_file_changes() throws IOException {
-        BuildObserver observer = start(source("exec sh kv.sh"));
-        Provenance first = recorded(observer);
-        write("created.txt", "only a new listing would show it");
-        observer.verify();
-        assertThat(recorded(observer::recordAgainIn)).isEqualTo(first);
-
-        append("kv.sh");
-        observer.verify();
-        assertThat(recorded(observer::recordAgainIn).buildDoubt().toString()).contains("changed during the run");
-    }
-
-    private Provenance recorded(BuildObserver observer) throws IOException {
-        return recorded(observer::recordIn);
-    }
-
-    private Provenance recorded(BiConsumer<Recorder, JsonNode> record) throws IOException {
-        Path file = Files.createTempDirectory(temporary, "run").resolve("history.jsonl");
-        try (HistoryWriter history = HistoryWriter.create(file, JSON.createObjectNode())) {
-            record.accept(history, header);
+        builder.environment().remove("PYTHONDONTWRITEBYTECODE");
+        TiedProcess node = TiedProcess.startWithInput(builder, Optional.of(observer.watch(source)));
+        try {
+            assertThat(node.root().getInputStream().read()).as("the node's line").isEqualTo('\n');
+        } finally {
+            node.end();
         }
-        JsonNode facts = HistoryReader.read(file).notes(F.BUILD).get(0).value();
-        return new Provenance(JSON.convertValue(facts, new TypeReference<Map<String, Object>>() {}));
+    }
+
+    private Provenance recorded(BuildObserver observer) {
+        return new Provenance(JSON.convertValue(observer.facts(header), new TypeReference<Map<String, Object>>() {}));
     }
 
     private Provenance run(BuildSource source) throws IOException {
@@ -202,17 +166,18 @@ class BuildObserverTest {
     }
 
     private static Match compare(BuildSource candidate, Provenance run) {
-        return CandidateBuild.of(candidate).compareInitial(run);
+        return CandidateBuild.of(candidate).compare(new TestedBuild(run, false));
     }
 
     private void assertCovers(String script, String file) throws IOException {
         assertCovers(script, file, OTHER);
     }
 
-    /** The twin in which the job has only written its log is the same build. */
+    /** The twin in which the job has written its log, and a script that no node loads, is the same build. */
     private void assertCovers(String script, String file, Relation changed) throws IOException {
         Provenance run = run(source(script));
         append("kv.log");
+        append("notes.rb");
 
         assertThat(run.buildDoubt()).isEmpty();
         assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
@@ -223,195 +188,90 @@ class BuildObserverTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            exec env A=1 v1/k? -c "$WAIT" 2>>kv.log  | v1/kv
-            PATH=$PWD/v1:$PATH; exec kv -c "$WAIT"   | v1/kv
-            exec bin/wrapper                         | bin/wrapper
-            exec bin/wrapper                         | bin/inner
-            exec bin/wrapper                         | settings.sh
-            exec bin/wrapper                         | v1/kv
-            exec perl kv.pl                          | perl/Kv/Log.pm
-            exec java @options Kv                    | classes/Kv.class
-            exec java -cp 'lib/*' Kv                 | lib/added.jar
-            exec java -jar lib/kv.jar                | classes/added.properties
-            CLASSPATH=.:classes exec java Kv         | Added.class
+            exec env A=1 v1/k? -c "$WAIT" 2>>kv.log         | v1/kv
+            PATH=$PWD/v1:$PATH; exec kv -c "$WAIT"          | v1/kv
+            exec bin/wrapper                                | bin/wrapper
+            exec bin/wrapper                                | bin/inner
+            exec bin/wrapper                                | settings.sh
+            exec bin/wrapper                                | v1/kv
+            exec bin/interpreted                            | v1/kv
+            exec perl kv.pl                                 | perl/Kv/Log.pm
+            exec sh kv.sh                                   | engines/memory.inc
+            exec sh kv.sh                                   | engine.name
+            PERL5LIB=../shared exec perl -MOutside kv.pl    | ../shared/Outside.pm
+            cd ../shared; cat kv.conf; eval "$WAIT"         | ../shared/kv.conf
+            : $(setsid env -i cat settings.sh &); eval "$WAIT" | settings.sh
+            exec 3<>settings.json; eval "$WAIT"             | settings.json
+            exec java @options Kv                           | classes/Kv.class
+            exec java -jar lib/kv.jar                       | lib/kv.jar
             """)
-    void a_change_of_the_stores_code_makes_another_build_and_no_other_change_does(String script, String file)
-            throws IOException {
+    void a_change_of_a_file_that_a_node_has_opened_makes_another_build(String script, String file) throws IOException {
+        write("bin/interpreted", "#!" + home + "/v1/kv\neval \"$WAIT\"\n");
+
         assertCovers(script, file);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cat fast.conf; eval "$WAIT"                     | fast.conf
+            test -e ../etc/sync; eval "$WAIT"               | ../etc/sync
+            test -s settings.json; eval "$WAIT"             | settings.json
+            cat conf.d/*; eval "$WAIT"                      | conf.d/added
+            mkdir -p conf.d; cat conf.d/*; eval "$WAIT"     | conf.d/added
+            cat *.json >&2; eval "$WAIT"                    | added.json
+            exec perl -Ilib -Iperl -MKv::Log kv.pl          | lib/Kv/Log.pm
+            exec java -cp 'lib/*' Kv                        | lib/added.jar
+            CLASSPATH=.:classes exec java Kv                | Kv.class
+            """)
+    void a_file_that_a_node_has_only_looked_for_leaves_it_unknown(String script, String file) throws IOException {
+        assertCovers(script, file, UNKNOWN);
     }
 
     @Tag("programs")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             exec python3 kv.py                            | wal/segment.py               | OTHER
-            exec python3 -m wal                           | wal/segment.py               | OTHER
+            exec python3 -m wal                           | wal/__main__.py              | OTHER
             exec python3 load.py yp.tnemges/law           | wal/segment.py               | OTHER
             exec python3 -c 'import kv'                   | engine.py                    | OTHER
             exec python3 kv.py                            | engine/__init__.py           | UNKNOWN
             exec python3 -m kv                            | json.py                      | UNKNOWN
+            exec python3 scan.py                          | conf.d/added                 | UNKNOWN
+            exec python3 scan.py                          | added.json                   | UNKNOWN
             exec node kv.mjs                              | memory.mjs                   | OTHER
-            exec node kv.mjs                              | settings.json                | UNKNOWN
+            exec node kv.mjs                              | settings.json                | OTHER
             exec node kv.mjs engine                       | node_modules/engine/index.js | OTHER
             """)
     void a_module_is_of_the_build_however_the_program_names_it(String script, String file, Relation changed)
             throws IOException {
         String interpreter = script.split(" ", -1)[1];
         assumeTrue(!Executables.isUnknownName(interpreter), "there is no " + interpreter + " here");
-        assertCovers(script, file, changed);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            exec sh kv.sh                                  | engines/memory.inc   | UNKNOWN
-            exec sh kv.sh                                  | engine.name          | UNKNOWN
-            exec v1/kv -c "$WAIT"                          | settings.json        | UNKNOWN
-            exec v1/kv -c "$WAIT"                          | conf.d/added.conf    | UNKNOWN
-            exec java -jar lib/kv.jar                      | lib/plugin.jar       | UNKNOWN
-            exec perl kv.pl                                | adapter.py           | UNKNOWN
-            exec perl kv.pl --config=../shared/kv.conf     | ../shared/kv.conf    | OTHER
-            exec perl kv.pl --modules=../shared            | ../shared/Outside.pm | OTHER
-            PERL5LIB=../shared exec perl -MOutside kv.pl   | ../shared/Outside.pm | OTHER
-            KV_HOME=../sha''red exec v1/kv -c "$WAIT"      | ../shared/kv.conf    | UNKNOWN
-            exec perl kv.pl                                | ../shared/Outside.pm | UNKNOWN
-            exec perl ../shared/kv.pl                      | ../shared/Outside.pm | OTHER
-            cd ../shared; exec ../home/v1/kv -c "$WAIT"    | ../shared/kv.conf    | UNKNOWN
-            """)
-    void any_file_that_a_node_may_read_counts(String script, String file, Relation changed) throws IOException {
+        write("scan.py", """
+                import glob, os
+                names = glob.glob("*.json") + ["conf.d/" + n for n in os.path.isdir("conf.d") and os.listdir("conf.d")]
+                [open(name) for name in names]
+                print(flush=True); input()
+                """);
         assertCovers(script, file, changed);
     }
 
     @Test
-    void the_code_behind_a_link_and_in_the_checkout_around_the_program_counts() throws IOException {
-        Files.createSymbolicLink(home.resolve("loop"), Path.of("."));
-        Files.createSymbolicLink(home.resolve("vendor"), Path.of("../shared"));
-        assertCovers("exec perl kv.pl", "../shared/Outside.pm");
+    @Tag("programs")
+    void python_has_one_build_with_and_without_its_bytecode_and_the_reports_of_the_job() throws IOException {
+        assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
+        BuildSource source = source("exec python3 -c 'open(\"settings.json\"); import kv'");
+        Provenance compiling = run(source);
+        assertThat(home.resolve("__pycache__")).isNotEmptyDirectory();
+        Provenance cached = run(source);
 
-        Files.delete(home.resolve("vendor"));
-        Files.createDirectory(temporary.resolve(".git"));
-        assertCovers("exec perl kv.pl", "../shared/Added.pm", UNKNOWN);
-    }
+        FileTrees.delete(home.resolve("__pycache__"));
+        write("results.json", "");
+        write("gate/gate.json", "");
 
-    @Test
-    void a_link_that_only_the_program_follows_must_lead_where_it_did() throws IOException {
-        Provenance run = run(source("exec perl kv.pl"));
-
-        relink("v2");
-
-        assertThat(compare(source("exec perl kv.pl"), run).reason()).contains("current has changed");
-    }
-
-    @Test
-    void what_the_job_writes_into_the_checkout_changes_no_build() throws IOException {
-        List<String> products = List.of("job.log", "reports/unit.xml", "target/surefire-reports/TEST-Kv.xml",
-                "results.json", "target/kv.jar", "dist/kv.tar.gz", "build/kv.o", "__pycache__/kv.pyc", "README.md",
-                ".pytest_cache/v/lastfailed", ".git/index", "gate/gate.json", "gate/junit.xml",
-                "runs/1/nodes/n1/a.conf");
-        write("runs/1/history.jsonl", "");
-        write("out.txt", "");
-        for (String product : products) {
-            write(product, "1");
-        }
-        String script = "echo $$ >state; echo $$ >state.json; exec perl kv.pl";
-        Provenance run = run(source(script));
-
-        for (String product : products) {
-            write(product, "2");
-        }
-        for (String added : List.of("out.txt", "state", "notes.txt", "build/lib/kv.py", "kv.tar.gz", "kv.jar",
-                "metrics/load.json")) {
-            write(added, "2");
-        }
-        write("policy.yaml", "maxAge: 2d\nfaults: 0\n");
-        write("minos-policy.schema.json", "{}");
-        for (Section<?> format : List.of(PolicyForm.SECTION, BaselineFile.SECTION)) {
-            for (Key<?> key : format.keys()) {
-                write("only-" + key.name() + ".yaml", key.name() + ": 1\n");
-            }
-        }
-        write("other.yaml", "workloads: [{kind: register}]\n");
-
-        assertThat(run.buildDoubt()).isEmpty();
-        assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
-        write("store.yaml", "faults: 0\nfsync: false\n");
-        assertThat(compare(source(script), run).reason()).contains("store.yaml is new");
-    }
-
-    @Test
-    void a_directory_that_cannot_be_hashed_as_a_whole_needs_a_declaration() throws IOException {
-        try (var large = new RandomAccessFile(home.resolve("large").toFile(), "rw")) {
-            large.setLength(ProgramDirectory.BYTES_MAX + 1);
-        }
-
-        assertThat(run(source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("1 GiB. Declare it.");
-        Provenance run = run(source("exec perl kv.pl", "perl"));
-        assertThat(run.buildDoubt()).isEmpty();
-        assertThat(compare(source("exec perl kv.pl", "perl"), run)).isEqualTo(Match.SAME);
-    }
-
-    @Test
-    void a_script_in_a_directory_that_everybody_shares_needs_a_declaration() throws IOException {
-        Path script = Files.copy(home.resolve("kv.pl"), Path.of(temporary + "-kv.pl"));
-        try {
-            Files.setLastModifiedTime(script, FileTime.from(Instant.now().minusSeconds(60)));
-
-            assertThat(run(source("exec perl " + script)).buildDoubt().orElseThrow()).contains("which code perl");
-            assertThat(run(source("exec perl " + script, "perl")).buildDoubt()).isEmpty();
-        } finally {
-            Files.delete(script);
-        }
-    }
-
-    @Test
-    void a_declaration_settles_which_files_besides_code_are_of_the_build() throws IOException {
-        BuildSource source = source("exec perl kv.pl", "engines");
-        Provenance run = run(source);
-
-        append("settings.json");
-        append("added.py");
-        assertThat(compare(source, run)).isEqualTo(Match.SAME);
-        append("perl/Kv/Log.pm");
-        assertThat(compare(source, run).relation()).isEqualTo(OTHER);
-    }
-
-    @Test
-    void a_run_of_an_older_minos_counts_until_a_file_that_it_did_not_hash_is_written() throws IOException {
-        BuildSource source = source("exec perl kv.pl");
-        start(source);
-        var run = new Provenance(Map.of(Provenance.SHA256, source.declaredSha256(),
-                "started", Instant.now().minusSeconds(30).toString()));
-        assertThat(compare(source, run)).isEqualTo(Match.SAME);
-
-        append("perl/Kv/Log.pm");
-
-        assertThat(compare(source, run).reason()).contains("An older Minos", "Log.pm");
-    }
-
-    private void relink(String version) throws IOException {
-        Files.delete(home.resolve("current"));
-        Files.createSymbolicLink(home.resolve("current"), Path.of(version));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            exec perl -I current current/kv.pl | Log.pm
-            exec java -jar current/lib/kv.jar  | classes/Kv.class
-            """)
-    void a_program_behind_a_switched_link_loads_the_files_beside_its_new_place(String script, String file)
-            throws IOException {
-        for (String version : List.of("v1", "v2")) {
-            FileTrees.copy(compiled, home.resolve(version + "-java"));
-            Files.move(home.resolve(version + "-java/lib"), home.resolve(version + "/lib"));
-            Files.move(home.resolve(version + "-java/classes"), home.resolve(version + "/classes"));
-            write(version + "/kv.pl", "use Log;\n$| = 1; print qq(\\n); <STDIN>;\n");
-            write(version + "/Log.pm", "1;\n");
-        }
-        append("v2/" + file);
-        Provenance run = run(source(script));
-
-        relink("v2");
-        assertThat(compare(source(script), run).relation()).isEqualTo(OTHER);
-        relink("v1");
-        assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
+        assertThat(cached.fact(Provenance.SHA256)).isEqualTo(compiling.fact(Provenance.SHA256));
+        assertThat(List.of(compare(source, compiling), compare(source, cached))).containsOnly(Match.SAME);
+        append("engine.py");
+        assertThat(compare(source, cached).relation()).isEqualTo(OTHER);
     }
 
     @Test
@@ -420,23 +280,59 @@ class BuildObserverTest {
         assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
         assertThat(new ProcessBuilder("python3", "-m", "venv", "--without-pip", temporary + "/venv").start().waitFor())
                 .isZero();
-        String site = BuildFile.entries(temporary.resolve("venv/lib")).get(0) + "/site-packages/";
+        String site = DirectoryListing.entries(temporary.resolve("venv/lib")).get(0) + "/site-packages/";
         write(site + "disk/__init__.py", "");
         write(site + "shared.pth", temporary.resolve("shared") + "\n");
+        write("../shared/outside.py", "");
 
-        assertCovers("exec ../venv/bin/python kv.py", site + "disk/__init__.py");
-        assertCovers("exec ../venv/bin/python kv.py", "../shared/outside.mjs");
+        assertCovers("exec ../venv/bin/python -c 'import disk, kv'", site + "disk/__init__.py");
+        assertCovers("exec ../venv/bin/python -c 'import outside, kv'", "../shared/outside.py");
     }
 
     @Test
-    void the_configuration_in_a_containers_mount_counts_and_its_data_does_not() throws IOException {
-        String before = MountedFiles.sha256(home).orElseThrow();
+    void a_file_that_is_opened_only_after_a_restart_is_of_the_build_and_changes_no_digest() throws IOException {
+        BuildSource source =
+                source("test -e ../run/nodes/log && . ./settings.sh; : >../run/nodes/log; eval \"$WAIT\"; exit");
+        BuildObserver observer = start(source);
+        Provenance before = recorded(observer);
+        live(observer, source);
+        Provenance after = recorded(observer);
 
-        append("data/wal");
-        append("kv.log");
-        assertThat(MountedFiles.sha256(home)).contains(before);
+        append("settings.sh");
+
+        assertThat(after.fact(Provenance.SHA256)).isEqualTo(before.fact(Provenance.SHA256));
+        assertThat(compare(source, before)).isEqualTo(Match.SAME);
+        assertThat(compare(source, after).relation()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void what_the_nodes_write_is_no_part_of_the_build() throws IOException {
+        write("state", "old");
+        write("out.txt", "");
+        List<String> command = List.of("sh", "-c", "cat state *.json >&2; echo $$ >state; echo $$ >new; mv new $$.json;"
+                + " mkdir made; echo >made/a; mv made moved; cat moved/a $$.json >&2; echo >>$0; exec perl kv.pl",
+                "out.txt");
+        Provenance run = run(source(command));
+
+        FileTrees.delete(home.resolve("moved"));
+        write("state", "another");
+        append("out.txt");
+
+        assertThat(run.buildDoubt()).isEmpty();
+        assertThat(compare(source(command), run)).isEqualTo(Match.SAME);
+    }
+
+    @Test
+    void a_declared_file_that_no_node_has_opened_dismisses_no_violation() throws IOException {
+        BuildSource source = source("exec perl kv.pl", "engines");
+        Provenance run = run(source);
+
         append("settings.json");
-        assertThat(MountedFiles.sha256(home).orElseThrow()).isNotEqualTo(before);
+        assertThat(compare(source, run)).isEqualTo(Match.SAME);
+        append("engines/added");
+        assertThat(compare(source, run).relation()).isEqualTo(UNKNOWN);
+        append("perl/Kv/Log.pm");
+        assertThat(compare(source, run).relation()).isEqualTo(OTHER);
     }
 
     @Test
@@ -446,6 +342,26 @@ class BuildObserverTest {
         Files.copy(Path.of(libm), home.resolve("lib/libm.so.6"));
 
         assertCovers("LD_LIBRARY_PATH=lib exec perl kv.pl", "lib/libm.so.6");
+    }
+
+    /** Returns the run as if its record had other texts. */
+    private static Provenance edited(Provenance run, String pattern, String replacement) throws IOException {
+        return new Provenance(JSON.readValue(JSON.writeValueAsString(run.facts()).replaceAll(pattern, replacement),
+                new TypeReference<Map<String, Object>>() {}));
+    }
+
+    @Test
+    void the_files_of_the_system_count_only_on_the_machine_of_the_run() throws IOException {
+        BuildSource source = source("PERL5LIB=" + temporary + "/shared exec perl -MOutside kv.pl");
+        Provenance otherSystem = edited(run(source), "\"\\d+@", "\"1@");
+        Provenance otherMachine = edited(otherSystem, MachineFiles.ID, "elsewhere");
+
+        assertThat(compare(source, otherSystem).relation()).isEqualTo(UNKNOWN);
+        assertThat(compare(source, otherMachine)).isEqualTo(Match.SAME);
+        append("../shared/Outside.pm");
+        assertThat(compare(source, otherMachine).relation()).isEqualTo(OTHER);
+        Files.delete(home.resolve("../shared/Outside.pm"));
+        assertThat(compare(source, otherMachine)).isEqualTo(Match.SAME);
     }
 
     @ParameterizedTest
@@ -465,34 +381,55 @@ class BuildObserverTest {
     }
 
     @Test
-    void a_command_that_names_other_code_is_another_build_although_the_tested_files_are_unchanged() throws IOException {
-        Provenance run = run(source("cd v1; exec ./kv -c \"$WAIT\""));
+    void a_command_that_names_another_program_is_another_build_unless_that_starts_the_same() throws IOException {
+        Provenance run = run(source(List.of("v1/kv", "-c", "echo; read x")));
+        CandidateBuild wrapped = CandidateBuild.of(source(List.of("bin/wrapper")));
+        wrapped.learnFrom(new TestedBuild(run(source(List.of("bin/wrapper"))), false));
 
-        assertThat(compare(source("cd v1; exec ./kv -e -c \"$WAIT\""), run)).isEqualTo(Match.SAME);
-        assertThat(compare(source("exec v2/kv -c \"$WAIT\""), run).reason()).contains("did not run", "v2/kv");
-        assertThat(compare(source("cd v2; exec ./k? -c \"$WAIT\""), run).relation()).isEqualTo(OTHER);
+        assertThat(compare(source(List.of("v2/kv")), run).relation()).isEqualTo(OTHER);
+        assertThat(compare(source(List.of("v1/kv", "settings.sh")), run).reason()).contains("did not name");
+        assertThat(wrapped.compare(new TestedBuild(run, false)).relation()).isEqualTo(UNKNOWN);
     }
 
     @Test
     void another_checkout_is_compared_by_its_own_files() throws IOException {
-        Provenance run = run(source("exec perl kv.pl"));
-        FileTrees.copy(home, temporary.resolve("copy"));
-        home = temporary.resolve("copy");
+        String script = "cat ../shared/kv.conf; exec perl kv.pl";
+        var run = new TestedBuild(run(source(script)), false);
+        FileTrees.copy(home, temporary.resolve("far/copy"));
+        FileTrees.copy(temporary.resolve("shared"), temporary.resolve("far/shared"));
+        home = temporary.resolve("far/copy");
 
-        assertThat(compare(source("exec perl kv.pl"), run)).isEqualTo(Match.SAME);
-        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl")).compareInitial(run)).isEqualTo(Match.SAME);
+        assertThat(compare(source(script), run.run())).isEqualTo(Match.SAME);
+        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl"), List.of(run)).compare(run)).isEqualTo(Match.SAME);
+        Files.delete(home.resolve("../shared/kv.conf"));
+        assertThat(compare(source(script), run.run()).relation()).isEqualTo(UNKNOWN);
         append("perl/Kv/Log.pm");
-        assertThat(compare(source("exec perl kv.pl"), run).relation()).isEqualTo(OTHER);
-        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl")).compareInitial(run).relation()).isEqualTo(OTHER);
+        assertThat(compare(source(script), run.run()).relation()).isEqualTo(OTHER);
+        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl"), List.of(run)).compare(run).relation()).isEqualTo(OTHER);
+        assertThat(CandidateBuild.inPlace(run).orElseThrow().compare(run)).isEqualTo(Match.SAME);
     }
 
     @Test
-    void a_missing_file_leaves_it_unknown() throws IOException {
-        Provenance run = run(source("exec perl kv.pl"));
+    void a_checkout_in_shared_memory_is_no_device() throws IOException {
+        Path memory = Files.createTempDirectory(Path.of("/dev/shm"), "minos-test");
+        try {
+            FileTrees.copy(home, memory.resolve("home"));
+            home = memory.resolve("home");
+
+            assertCovers("exec perl kv.pl", "perl/Kv/Log.pm");
+        } finally {
+            FileTrees.delete(memory);
+        }
+    }
+
+    @Test
+    void a_missing_file_leaves_it_unknown_or_unchecked() throws IOException {
+        var run = new TestedBuild(run(source("exec perl kv.pl")), false);
 
         Files.delete(home.resolve("perl/Kv/Log.pm"));
 
-        assertThat(compare(source("exec perl kv.pl"), run).relation()).isEqualTo(UNKNOWN);
+        assertThat(compare(source("exec perl kv.pl"), run.run()).relation()).isEqualTo(UNKNOWN);
+        assertThat(CandidateBuild.inPlace(run).orElseThrow().compare(run).relation()).isEqualTo(Relation.UNCHECKED);
     }
 
     @Test
@@ -501,19 +438,21 @@ class BuildObserverTest {
         assertThat(recorded(observer).isMixed()).isFalse();
 
         append("perl/Kv/Log.pm");
-        assertThat(recorded(observer).isMixed()).isTrue();
         write("perl/Kv/Log.pm", "1;\n");
         Provenance run = recorded(observer);
 
+        assertThat(run.isMixed()).isTrue();
         assertThat(run.buildDoubt().orElseThrow()).contains("Log.pm changed during the run");
         assertThat(compare(source("exec perl kv.pl"), run).relation()).isEqualTo(UNKNOWN);
     }
 
-    @Test
-    void a_program_that_is_compiled_at_the_start_needs_its_sources_declared() throws IOException {
-        String script = "sleep 0.05; (cat /bin/sh; echo $$) >$$.out; chmod +x $$.out; exec ./$$.out -c \"$WAIT\"";
-
-        assertThat(run(source(script)).buildDoubt().orElseThrow()).contains("written during the run. Declare it.");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (cat /bin/sh; echo $$) >$$.out; chmod +x $$.out; exec ./$$.out -c "$WAIT" | written during the run
+            perl -e 'syscall 425, 0, 0'; exec perl kv.pl                              | io_uring
+            """)
+    void where_minos_is_blind_the_build_must_be_declared(String script, String why) throws IOException {
+        assertThat(run(source(script)).buildDoubt().orElseThrow()).contains(why, "under cluster.build");
         Provenance run = run(source(script, "wal"));
         assertThat(run.buildDoubt()).isEmpty();
         assertThat(compare(source(script, "wal"), run).relation()).isEqualTo(SAME);
@@ -522,9 +461,28 @@ class BuildObserverTest {
     }
 
     @Test
-    void a_shell_alone_and_a_missing_declared_file_are_doubts() throws IOException {
-        assertThat(run(source("echo; read x")).buildDoubt().orElseThrow()).contains("no program", "Declare it.");
-        assertThat(run(source("exec perl kv.pl", "absent")).buildDoubt().orElseThrow()).contains("absent is missing");
+    void a_server_that_another_process_runs_and_a_missing_declared_file_are_doubts() throws IOException {
+        servesClients = true;
+        String binds = "exec perl -MSocket -e 'socket S, AF_INET, SOCK_STREAM, 0;"
+                + " bind S, pack_sockaddr_in(0, INADDR_LOOPBACK); do q(./kv.pl)'";
+
+        assertThat(run(source(binds)).buildDoubt()).isEmpty();
+        assertThat(run(source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("the server is no process");
+        assertThat(run(source(binds, "absent")).buildDoubt().orElseThrow()).contains("absent is missing");
+    }
+
+    /** The outer filter stands for that of WSL2, which leaves no listener for Minos. */
+    @Test
+    void a_node_starts_although_its_machine_refuses_the_filter() throws IOException {
+        TiedProcess outer = TiedProcess.start(new ProcessBuilder("perl", "-e", FileWatch.FILTER + FileWatch.SCRIPT
+                + TiedProcess.REAPER, "1", "&", "", "echo", "started")
+                .redirectError(temporary.resolve("records").toFile()),
+                Optional.of(new FileWatch(List.of(), (use, text) -> { })));
+
+        assertThat(outer.root().inputReader().lines()).containsExactly("started");
+        outer.root().onExit().join();
+        outer.end();
+        assertThat(temporary.resolve("records")).content().contains("?this machine refuses the seccomp filter");
     }
 
     @Test
@@ -532,62 +490,119 @@ class BuildObserverTest {
         String old = "exec v1/kv -c \"$WAIT\"";
         String next = "exec v2/kv -c \"$WAIT\"";
 
-        Provenance run = upgrade(source(old, "v1"), source(next, "v2"));
+        var run = new TestedBuild(upgrade(source(old, "v1"), source(next, "v2")), true);
 
-        assertThat(run.buildDoubt()).isEmpty();
-        assertThat(CandidateBuild.of(source(next, "v2")).compareFinal(run)).isEqualTo(Match.SAME);
-        assertThat(CandidateBuild.of(source(old, "v1")).compareFinal(run).relation()).isEqualTo(OTHER);
+        assertThat(run.run().buildDoubt()).isEmpty();
+        assertThat(CandidateBuild.of(source(next, "v2")).compare(run)).isEqualTo(Match.SAME);
+        assertThat(CandidateBuild.of(source(old, "v1")).compare(run).isSame()).isFalse();
         assertThat(upgrade(source(old), source(next)).buildDoubt().orElseThrow()).contains("on which it ended");
     }
 
     private Provenance upgrade(BuildSource old, BuildSource next) throws IOException {
+        header.removeAll();
         BuildObserver observer = start(old);
-        launch(next);
-        observer.lookBeforeStop("n1");
+        live(observer, next);
         header.put(Provenance.FINAL_TARGET, "kv").put(Provenance.FINAL_SHA256, next.declaredSha256());
+        return recorded(observer);
+    }
+
+    private Provenance runOn(Host host, BuildSource source) {
+        var observer = new BuildObserver(source, List.of(), true);
+        observer.startsOn("n1", host, source);
         return recorded(observer);
     }
 
     /** The second host's sha256sum reads other bytes, as it would from another copy of the build. */
     @Test
-    void the_files_on_another_host_must_be_those_of_this_machine() throws IOException {
-        host = new Host(List.of("env"), false);
-        assertCovers("exec perl kv.pl", "perl/Kv/Log.pm");
-
+    void on_another_host_the_build_is_the_declared_one_or_the_class_path_and_must_be_that_of_this_machine()
+            throws IOException {
+        var host = new Host(List.of("env"), false);
         write("other/sha256sum", "#!/bin/sh\ncksum\n");
-        host = new Host(List.of("env", "PATH=" + home.resolve("other") + ":" + System.getenv("PATH")), false);
+        var other = new Host(List.of("env", "PATH=" + home.resolve("other") + ":" + System.getenv("PATH")), false);
+        BuildSource declared = source("exec perl kv.pl", "perl");
+        BuildSource java = source(List.of("java", "-jar", "lib/kv.jar"));
 
-        assertThat(run(source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("n1 runs another");
+        assertThat(runOn(host, source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("other hosts");
+        assertThat(runOn(other, declared).buildDoubt().orElseThrow()).contains("n1 has another");
+        for (BuildSource source : List.of(declared, java)) {
+            Provenance run = runOn(host, source);
+            assertThat(run.buildDoubt()).isEmpty();
+            assertThat(compare(source, run)).isEqualTo(Match.SAME);
+            append("perl/Kv/Log.pm");
+            append("classes/added.properties");
+            assertThat(compare(source, run).relation()).isEqualTo(OTHER);
+        }
     }
 
     private BuildSource underJunit(String classPath) throws IOException {
         write("../manifest", "Class-Path: " + classPath + "\n");
         tool("jar", "-cfm", home + "/classpath-0123abcd.jar", home + "/../manifest");
-        return source("exec java -cp classpath-0123abcd.jar Kv");
+        return source(List.of(JAVA, "-XX:TieredStopAtLevel=1", "-cp", "classpath-0123abcd.jar", "Kv"));
     }
 
     @Test
     void a_junit_run_is_of_the_build_that_its_class_path_has_however_a_command_names_that() throws IOException {
-        Provenance run = run(underJunit("classes/"));
+        write("test-classes/KvTest.class", "");
+        Provenance run = run(underJunit("classes/ test-classes/"));
 
-        assertThat(run(underJunit("./classes/")).fact(Provenance.SHA256)).isNotEmpty()
-                .isEqualTo(run.fact(Provenance.SHA256));
-        assertThat(compare(underJunit("./classes/"), run)).isEqualTo(Match.SAME);
-        assertThat(compare(source("exec java -cp classes Kv"), run)).isEqualTo(Match.SAME);
-        assertThat(compare(underJunit("lib/kv.jar classes/"), run).relation()).isEqualTo(UNKNOWN);
+        append("test-classes/NewTest.class");
+        assertThat(compare(underJunit("./classes/ test-classes/"), run)).isEqualTo(Match.SAME);
+        assertThat(compare(source(List.of(JAVA, "-cp", "classes", "Kv")), run)).isEqualTo(Match.SAME);
+        assertThat(compare(underJunit("lib/kv.jar test-classes/"), run).relation()).isEqualTo(UNKNOWN);
         append("classes/Kv.class");
         assertThat(compare(underJunit("classes/"), run).relation()).isEqualTo(OTHER);
     }
 
-    @Test
-    void a_new_test_does_not_hand_a_violation_to_another_build() throws IOException {
-        write("test-classes/KvTest.class", "");
-        BuildSource source = source("exec java -cp classes:test-classes Kv");
-        Provenance run = run(source);
+    /** A store in Java, whose target gives its heap, and a variable. */
+    private record JavaStore(String heap, String sync, String classPath) implements StoreProgram {
+        @Override
+        public String name() {
+            return "kv";
+        }
 
-        append("test-classes/NewTest.class");
+        @Override
+        public String version() {
+            return "";
+        }
+
+        @Override
+        public List<String> command(NodePlace node, Map<String, String> flags) {
+            return List.of(JAVA, "-Xmx" + heap, "-cp", classPath, "Kv", node.data().toString());
+        }
+
+        @Override
+        public Map<String, String> environment(NodePlace node) {
+            return Map.of("SYNC", sync);
+        }
+
+        @Override
+        public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
+            throw new AssertionError("no node is started");
+        }
+    }
+
+    @Test
+    void the_settings_of_a_java_store_are_its_command_and_variables_without_the_paths_of_this_machine() {
+        BuildSource source = BuildSource.of(new JavaStore("1g", "always", home + "/lib/*"));
+
+        assertThat(source.settings()).containsExactly(Map.entry("cluster.start", "SYNC=always java -Xmx1g -cp Kv n1"));
+        assertThat(source.classPath()).containsExactly(home.resolve("lib/kv.jar"), home.resolve("classes"));
+    }
+
+    @Test
+    void the_record_of_version_0_4_dismisses_a_violation_only_for_a_file_that_the_nodes_ran() throws IOException {
+        BuildSource source = source(List.of("perl", "kv.pl"));
+        var run = new Provenance(JSON.readValue("""
+                {"targetSha256": "aa", "targetBuild": {"home": "%s", "declaredSha256": "%s", "vouchedFor": false,
+                 "files": [{"path": "%1$s/kv.pl", "sha256": "%s"}], "places": {}, "unhashed": [], "directories":
+                 [{"path": "%1$s", "scope": "whole", "files": {"adapter.py": "%.32s", "kv.log": "written"}}]}}
+                """.formatted(home, source.declaredSha256(), FileState.of(home.resolve("kv.pl")), Sha256.ofText("")),
+                new TypeReference<Map<String, Object>>() {}));
+
+        assertThat(compare(source, run)).isEqualTo(Match.SAME);
+        append("adapter.py");
         assertThat(compare(source, run).relation()).isEqualTo(UNKNOWN);
-        append("classes/Kv.class");
+        append("kv.pl");
         assertThat(compare(source, run).relation()).isEqualTo(OTHER);
     }
 }

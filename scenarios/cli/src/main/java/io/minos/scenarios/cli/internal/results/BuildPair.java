@@ -1,8 +1,8 @@
 package io.minos.scenarios.cli.internal.results;
 
 import io.minos.reports.compare.Comparison;
-import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;

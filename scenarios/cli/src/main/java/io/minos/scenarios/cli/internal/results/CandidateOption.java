@@ -1,21 +1,20 @@
 package io.minos.scenarios.cli.internal.results;
 
-import io.minos.reports.gate.CandidatePattern;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.identity.internal.CandidateBuild;
 import io.minos.scenarios.launch.internal.TargetBuilds;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.policy.BuildAttribution.Given;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.suite.SuiteFile;
-import io.minos.scenarios.suite.SuiteRun;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,41 +23,46 @@ import java.util.stream.Stream;
  *
  * @param builds those that are given by their files, which are hashed as they are now
  * @param names those that are given by a name or a digest
- * @param targets the target of each build; an empty text if it is given by the path of its program
  */
-record CandidateOption(List<CandidateBuild> builds, List<CandidatePattern> names, List<String> targets) {
+record CandidateOption(List<Given> builds, List<CandidatePattern> names) {
     /** @param hasClassPath whether a name with dots may be the class of a store */
     static CandidateOption parse(List<String> texts, boolean hasClassPath) {
-        List<CandidateBuild> builds = new ArrayList<>();
+        List<Given> builds = new ArrayList<>();
         List<CandidatePattern> names = new ArrayList<>();
-        List<String> targets = new ArrayList<>();
         for (String text : texts) {
-            List<String> named = targets(text, hasClassPath);
-            List<CandidateBuild> given = named.stream().map(target ->
-                    target.isEmpty() ? CandidateBuild.ofFile(Path.of(text)) : ofTarget(target, text)).toList();
-            targets.addAll(named);
-            given.stream().flatMap(build -> build.unreadable().stream()).findFirst().ifPresent(file -> {
-                throw new ScenarioException("--candidate " + text + " cannot be read: its build has " + file
-                        + ", which is missing or unreadable");
-            });
-            builds.addAll(given);
-            if (given.isEmpty()) {
+            if ((text.contains(":") && ScenarioFile.isTarget(text))
+                    || (hasClassPath && text.contains(".") && !isYaml(text) && Stores.isTarget(text))) {
+                builds.add(given(cluster(text, Map.of()), text));
+            } else if (isYaml(text)) {
+                clustersIn(Path.of(text)).map(stated -> cluster(stated.target(), stated.flags())).distinct()
+                        .forEach(cluster -> builds.add(given(cluster, text)));
+            } else if (text.contains("/") && new File(text).exists()) {
+                // A path has a slash, so that a file named etcd in the working directory is not taken for the store.
+                requireReadable(CandidateBuild.ofFile(Path.of(text), List.of()), text);
+                builds.add(new Given(runs -> CandidateBuild.ofFile(Path.of(text), runs), List.of()));
+            } else {
                 names.add(name(text));
             }
         }
-        return new CandidateOption(builds, names, targets);
+        return new CandidateOption(builds, names);
     }
 
-    private static List<String> targets(String text, boolean hasClassPath) {
-        if (text.contains(":") && ScenarioFile.isTarget(text)) {
-            return List.of(text);
-        } else if (text.endsWith(".yaml") || text.endsWith(".yml")) {
-            return targetsIn(text).distinct().toList();
-        } else if (hasClassPath && text.contains(".") && Stores.isTarget(text)) {
-            return List.of(text);
+    private static boolean isYaml(String text) {
+        return text.endsWith(".yaml") || text.endsWith(".yml");
+    }
+
+    /** Returns the settings that a target's file gives now; nothing if it is gone, or no longer describes a store. */
+    static Optional<Map<String, String>> settingsOf(String target) {
+        try {
+            return Optional.of(TargetBuilds.settings(Subcommand.ENVIRONMENT, cluster(target, Map.of())));
+        } catch (ScenarioException unreadable) {
+            return Optional.empty();
         }
-        // A path has a slash, so that a file named etcd in the working directory is not taken for the store.
-        return text.contains("/") && new File(text).exists() ? List.of("") : List.of();
+    }
+
+    /** Its number of nodes and the size of its disks do not matter to a build. */
+    private static Scenario.Cluster cluster(String target, Map<String, String> flags) {
+        return new Scenario.Cluster(target, 1, flags, 1);
     }
 
     private static CandidatePattern name(String text) {
@@ -70,23 +74,26 @@ record CandidateOption(List<CandidateBuild> builds, List<CandidatePattern> names
         }
     }
 
-    private static Stream<String> targetsIn(String name) {
-        Path file = Path.of(name);
+    private static Stream<Scenario.Cluster> clustersIn(Path file) {
         return ScenarioFile.hasField(file, "scenarios")
-                ? SuiteFile.read(file).runs().stream().map(SuiteRun::target)
-                : Stream.of(ScenarioFile.read(file).cluster().target());
+                ? SuiteFile.read(file).runs().stream().map(run -> run.scenario().cluster())
+                : Stream.of(ScenarioFile.read(file).cluster());
     }
 
-    private static CandidateBuild ofTarget(String target, String text) {
-        if (target.startsWith(Scenario.Cluster.MAELSTROM)) {
-            Scenario scenario =
-                    ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(), ScenarioFile::scenario);
-            return TargetBuilds.of(Subcommand.ENVIRONMENT, new Overrides(Optional.of(target), Optional.empty(),
-                    Optional.empty(), Optional.empty(), Optional.empty()).apply(scenario).cluster());
-        } else if (!Stores.isTarget(target)) {
+    private static Given given(Scenario.Cluster cluster, String text) {
+        if (!cluster.isMaelstrom() && !Stores.isTarget(cluster.target())) {
             throw new ScenarioException("--candidate " + text + " names an existing cluster, whose files Minos cannot"
                     + " read; give its store and version, such as 'etcd 3.6.17@none'");
         }
-        return CandidateBuild.of(Subcommand.ENVIRONMENT.program(target));
+        CandidateBuild build = TargetBuilds.of(Subcommand.ENVIRONMENT, cluster);
+        requireReadable(build, text);
+        return new Given(runs -> build, List.of(TargetBuilds.settings(Subcommand.ENVIRONMENT, cluster)));
+    }
+
+    private static void requireReadable(CandidateBuild build, String text) {
+        build.unreadable().ifPresent(file -> {
+            throw new ScenarioException("--candidate " + text + " cannot be read: its build has " + file
+                    + ", which is missing or unreadable");
+        });
     }
 }

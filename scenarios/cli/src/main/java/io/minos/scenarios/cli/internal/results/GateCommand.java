@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli.internal.results;
 
 import io.minos.checker.internal.output.Artifacts;
-import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.Evidence;
@@ -9,20 +8,22 @@ import io.minos.reports.gate.Gate;
 import io.minos.reports.gate.GateReports;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Performance;
+import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.VerboseOption;
-import io.minos.scenarios.identity.internal.BuildAttribution;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.policy.BuildAttribution;
 import io.minos.scenarios.policy.GateEvidence;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.policy.PolicyText;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.suite.CampaignPlans;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,9 +101,7 @@ public final class GateCommand extends StoreCommand {
             Destination.shared(out, GateReports.OWN);
         }
         Attributed runs = attribute(given, policy.targets().keySet(), directories, baseline);
-        Decision decision = TestedParameters.demandedIn(
-                Gate.decide(policy, runs.evidence(), runs.picks(), Clock.systemUTC()), given.targets(), runs.picks(),
-                runs.evidence().runs().runs());
+        Decision decision = Gate.decide(policy, runs.evidence(), runs.picks(), Clock.systemUTC());
         GateText.print(terminal(), decision);
         if (out != null) {
             GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding),
@@ -131,11 +130,12 @@ public final class GateCommand extends StoreCommand {
     /** Reads the runs, and compares their builds with the candidates' files. */
     private static Attributed attribute(CandidateOption given, Collection<String> targets, List<Path> directories,
             List<RecordedRun> baseline) {
-        RecordedRuns found = RecordedRuns.asFound(directories);
+        RecordedRuns found = GateEvidence.runsIn(directories);
         var attribution = new BuildAttribution(given.builds(),
                 Stream.concat(targets.stream().map(CandidatePattern::parse), given.names().stream()).toList(),
-                found.runs());
-        return new Attributed(GateEvidence.of(attribution.applyTo(found), directories, attribution.applyTo(baseline)),
+                found.runs(), CandidateOption::settingsOf);
+        return new Attributed(GateEvidence.of(attribution.applyTo(found, CampaignPlans.of(directories, found)),
+                directories, attribution.applyTo(baseline)),
                 Stream.concat(attribution.picks().stream(), given.names().stream()).toList());
     }
 
@@ -144,6 +144,9 @@ public final class GateCommand extends StoreCommand {
         Attributed runs =
                 attribute(CandidateOption.parse(candidates, !classpath.isEmpty()), List.of(), files, List.of());
         Draft draft = Draft.of(runs.evidence(), runs.picks());
+        if (draft.candidates().isEmpty() && candidates.isEmpty()) { // The runs of an earlier build will do.
+            draft = Draft.of(GateEvidence.in(files, List.of()), List.of());
+        }
         if (draft.candidates().isEmpty()) {
             throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
                     + String.join(", ", candidates)) + ": give it VALID or INVALID runs without a planted bug, and for "

@@ -26,6 +26,7 @@ final class GateText {
     static void print(PrintWriter out, Decision decision) {
         decision.blockingBugs().forEach(bug -> row(out, "AGAINST", "bug", text(decision, bug)));
         decision.waivedBugs().forEach(bug -> row(out, "waived", "bug", text(decision, bug)));
+        decision.caveats().forEach(doubt -> row(out, "waived", doubt.rule(), about(doubt) + doubt.text()));
         Map<Boolean, List<Finding>> byRoutine = shown(decision).stream().collect(Collectors.partitioningBy(
                 finding -> Screen.brief(out).isPresent() && finding.verdict() == Verdict.VALID));
         for (Finding finding : byRoutine.get(false)) {
@@ -34,8 +35,7 @@ final class GateText {
                 case INVALID -> "AGAINST";
                 case UNKNOWN -> "MISSING";
             };
-            String about = finding.title().substring(finding.rule().length()).strip();
-            row(out, mark, finding.rule(), (about.isEmpty() ? "" : about + ": ") + finding.text());
+            row(out, mark, finding.rule(), about(finding) + finding.text());
         }
         if (!byRoutine.get(true).isEmpty()) {
             row(out, "ok", Units.count(byRoutine.get(true).size(), "demand"), "on " + byRoutine.get(true).stream()
@@ -52,6 +52,11 @@ final class GateText {
         Screen.verdict(out, decision.headline(), decision.sentence());
     }
 
+    private static String about(Finding finding) {
+        String about = finding.title().substring(finding.rule().length()).strip();
+        return about.isEmpty() ? "" : about + ": ";
+    }
+
     private static void runs(PrintWriter out, Decision decision) {
         List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();
         uncounted.stream().limit(RUNS_MAX)
@@ -66,10 +71,7 @@ final class GateText {
                     + (summary.tested().isEmpty() ? "" : ", tested " + summary.testedText()));
             summary.extent().forEach((label, text) ->
                     Screen.row(out, String.format(Locale.ROOT, "  %-10s ", label.toLowerCase(Locale.ROOT)), text));
-            summary.notes().forEach(note -> Screen.row(out, "note: ", note));
         }
-        decision.caveats().forEach(caveat ->
-                Screen.row(out, "note: ", (caveat.target().isEmpty() ? "" : caveat.target() + ": ") + caveat.text()));
         decision.rareBugs().ifPresent(sentence -> Screen.row(out, "", sentence));
     }
 

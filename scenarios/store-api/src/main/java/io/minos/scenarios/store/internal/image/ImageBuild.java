@@ -4,6 +4,7 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A store whose build is a set of container images, and no file of this machine. */
 public interface ImageBuild {
@@ -13,13 +14,11 @@ public interface ImageBuild {
     /** Returns the SHA-256 of each image, and of the code that is mounted into it, by its name. */
     Map<String, String> images();
 
-    /** Returns the digests of the configuration that is mounted into the images, which an older Minos did not hash. */
-    default List<String> mountedConfiguration() {
-        return List.of();
-    }
+    /** Returns the digests of the other files and directories that are mounted into the images. */
+    List<String> mountedConfiguration();
 
-    /** Returns the images' ids, by which an older Minos named the build; none if they say nothing of the store. */
-    Map<String, String> imageIds();
+    /** Returns sentences on a mount that no digest covers, and on how to declare the build. */
+    Optional<String> buildDoubt();
 
     /**
      * Returns the same store with another image for its nodes. The image is pulled if it is missing.

@@ -1,6 +1,5 @@
-package io.minos.reports.gate;
+package io.minos.reports.runs;
 
-import io.minos.reports.runs.Candidate;
 import java.util.Locale;
 
 /**
@@ -11,7 +10,7 @@ import java.util.Locale;
  * @param sha256 the beginning of the program's digest, or {@value Candidate#NO_DIGEST}; empty for any
  */
 public record CandidatePattern(String name, String sha256) {
-    static final CandidatePattern ANY = new CandidatePattern("", "");
+    public static final CandidatePattern ANY = new CandidatePattern("", "");
 
     /** @throws IllegalArgumentException if the text names nothing, or what follows the {@code @} is no digest */
     public static CandidatePattern parse(String text) {
@@ -24,7 +23,7 @@ public record CandidatePattern(String name, String sha256) {
         return new CandidatePattern(name, sha256);
     }
 
-    boolean hasDigest() {
+    public boolean hasDigest() {
         return !sha256.isEmpty() && !sha256.equals(Candidate.NO_DIGEST);
     }
 

@@ -1,6 +1,6 @@
 # Defines watch_files and watch_call, by which the script that follows this one reports the files that a node uses.
 # A process tree can have only one seccomp listener, which is that of reaper.pl or that of disk-recorder.pl.
-# OpenWatch.java describes the records. Each is reported once, before the kernel executes the call.
+# FileWatch.java describes the records. Each is reported once, before the kernel executes the call.
 use strict;
 
 my ($CWD, $EMPTY_PATH, $PAGE, $EPERM, $ENOSYS, $AF_NETLINK) = (-100, 0x1000, 4096, 1, 38, 16);
@@ -31,7 +31,7 @@ my $IO_URING_SETUP = 425;
 sub watch_files {
     (my $intel, $report, my $unwatched) = @_;
     $VM_READV = $intel ? 310 : 270;
-    $UNWATCHED = join '|', map { quotemeta } qw(/proc /sys /dev), split /\n/, $unwatched;
+    $UNWATCHED = join '|', '/proc|/sys|/dev(?!/shm/)', map { quotemeta } split /\n/, $unwatched;
     my $column = $intel ? 0 : 1;
     my @calls = grep { $_->[$column] >= 0 } @CALLS;
     %handlers = map { $_->[$column] => $_->[2] } @calls;

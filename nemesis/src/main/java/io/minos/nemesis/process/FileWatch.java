@@ -8,16 +8,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks which files a process and its descendants use. A seccomp filter shows their calls to {@code open-watch.pl}.
+ * Asks which files a process and its descendants use. A seccomp filter shows their calls to {@code file-watch.pl}.
  *
  * @param unwatched real paths of directories in which only executed files matter
  * @param listener gets each use with its absolute path, on a thread of its own
  */
-public record OpenWatch(List<Path> unwatched, BiConsumer<Use, String> listener) {
+public record FileWatch(List<Path> unwatched, BiConsumer<Use, String> listener) {
     /** The braces keep its variables from the script that follows it. */
-    public static final String SCRIPT = "{" + ShellScripts.read(OpenWatch.class, "open-watch.pl") + "}";
+    public static final String SCRIPT = "{" + ShellScripts.read(FileWatch.class, "file-watch.pl") + "}";
     /** Defines the function by which a Perl script installs a seccomp filter. */
-    public static final String FILTER = ShellScripts.read(OpenWatch.class, "seccomp-filter.pl");
+    public static final String FILTER = ShellScripts.read(FileWatch.class, "seccomp-filter.pl");
 
     /** What a process has tried to do with a path. The path need not exist. */
     public enum Use {
@@ -46,7 +46,7 @@ public record OpenWatch(List<Path> unwatched, BiConsumer<Use, String> listener) 
         }
     }
 
-    public OpenWatch {
+    public FileWatch {
         unwatched = List.copyOf(unwatched);
     }
 
