@@ -52,6 +52,7 @@ install() {
 java_major() { "$1" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.specification.version = //p'; }
 
 ensure_build_tools() {
+  require_descriptors 512
   local java; java=$(java_command)
   if [ -z "$java" ] || ! { [ -x "${java%java}javac" ] || command -v javac >/dev/null; } || [ "$(java_major "$java")" -lt 17 ]; then
     install openjdk-17-jdk-headless || fail "a JDK 17 or newer is needed"

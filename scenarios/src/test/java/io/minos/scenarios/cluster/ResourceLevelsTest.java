@@ -12,7 +12,9 @@ import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.reports.serve.ReportServer;
 import io.minos.scenarios.ScenarioRun;
+import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
+import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.runner.DrivenRun;
 import io.minos.scenarios.scenario.Scenario;
@@ -159,6 +161,26 @@ public final class ResourceLevelsTest {
         StoreRuns.assumeInstalled(program);
 
         assertLevel("target: " + store);
+    }
+
+    @Test
+    void a_run_with_too_few_descriptors_names_the_limit_and_does_not_blame_the_store() throws Exception {
+        Path file = scenario("embedded: true, adapter: perl adapter.pl");
+        Path console = directory.resolve("console");
+        Process minos = new ProcessBuilder("sh", "-c", "ulimit -n 300; exec \"$@\"", "-",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                "-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
+                "-cp", System.getProperty("java.class.path"), Main.class.getName(),
+                "run", file.toString(), "--concurrency", "100", "--out", directory + "/run")
+                .redirectErrorStream(true).redirectOutput(console.toFile()).start();
+        try {
+            assertThat(minos.waitFor()).as(Files.readString(console)).isEqualTo(255);
+        } finally {
+            minos.destroyForcibly();
+        }
+
+        assertThat(console).content().doesNotContain("interrupted", "Exception", "INVALID").endsWith("minos: too few file"
+                + " descriptors: the limit on open files (ulimit -n) is 300; raise it, or use fewer clients, nodes or jobs\n");
     }
 
     /** Returns the number of its calls. */

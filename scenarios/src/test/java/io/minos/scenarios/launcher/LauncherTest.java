@@ -8,6 +8,7 @@ import io.minos.scenarios.launcher.MadeUpCheckout.Ended;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,15 @@ class LauncherTest {
         });
         assertThat(checkout.run("exit 100", "help", "sim", "mutants").code()).isZero();
         assertThat(checkout.javaWords()).endsWith("sim", "mutants", "--help");
+    }
+
+    @Test
+    void a_limit_on_open_files_under_which_java_cannot_start_is_named() throws Exception {
+        ProcessBuilder launcher = checkout.launcher("exit 100", "run");
+        launcher.command().addAll(0, List.of("sh", "-c", "ulimit -n 64; exec \"$@\"", "-"));
+
+        assertThat(MadeUpCheckout.end(launcher.start())).isEqualTo(new Ended(Cli.HARNESS_FAILED, "", "minos: too few file"
+                + " descriptors: the limit on open files (ulimit -n) is 64; raise it to 1024 or more\n"));
     }
 
     @Test

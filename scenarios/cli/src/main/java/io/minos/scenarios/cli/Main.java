@@ -34,6 +34,7 @@ import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.console.internal.Screen;
+import io.minos.scenarios.files.DescriptorLimit;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.process.internal.GracePeriod;
@@ -240,6 +241,7 @@ public final class Main implements Runnable {
 
     private static int failed(Throwable e, CommandLine command) {
         if (GracePeriod.hasBegun()) return HARNESS_FAILED; // The command has said that it was interrupted.
+        if (DescriptorLimit.explains(e)) return ended(command, DescriptorLimit.advice(), HARNESS_FAILED);
         return e instanceof ScenarioException ? ended(command, withSubcommand(withOption(e.getMessage(), command), command), USAGE)
                 : ended(command, FailureLog.complaint(e), HARNESS_FAILED);
     }

@@ -14,6 +14,7 @@ import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.container.internal.ComposeProgram;
+import io.minos.scenarios.files.DescriptorLimit;
 import io.minos.scenarios.plan.StoreOffer;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
@@ -88,6 +89,7 @@ public final class Doctor {
         var facts = JsonNodeFactory.instance.objectNode().put("scenario", scenario.name());
         try (var history = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
                 var cluster = new ManagedCluster(spec)) {
+            history.tell(new DescriptorLimit());
             var ids = new ProcessIds();
             Optional<String> failure = start(cluster, history, ids);
             boolean hasProxies = scenario.cluster().hosts().isEmpty() && scenario.cluster().nodes() > 1

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
+import io.minos.scenarios.files.DescriptorLimit;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.liveness.internal.StallMeter;
 import io.minos.scenarios.load.Phase;
@@ -22,7 +23,10 @@ final class PhaseLog {
     PhaseLog(Recorder recorder, Progress progress) {
         this.recorder = recorder;
         this.progress = progress;
-        if (recorder instanceof HistoryWriter writer) writer.tell(probes::observe);
+        if (recorder instanceof HistoryWriter writer) {
+            writer.tell(probes::observe);
+            writer.tell(new DescriptorLimit());
+        }
     }
 
     void enter(Phase phase) {

@@ -3,6 +3,7 @@ package io.minos.scenarios.console.internal;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.output.Artifacts;
 import io.minos.reports.FileProblem;
+import io.minos.scenarios.files.DescriptorLimit;
 import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -33,6 +34,7 @@ public final class FailureLog {
     public static String line(Throwable failure) {
         if (failure instanceof StackOverflowError) return "the stack is too small: something is nested very deeply, and MINOS_JAVA_OPTS=-Xss64m may be enough for it";
         if (failure instanceof OutOfMemoryError) return "out of memory: give Java more, as in MINOS_JAVA_OPTS=-Xmx4g";
+        if (DescriptorLimit.explains(failure)) return DescriptorLimit.advice();
         Optional<String> users = failure instanceof Logged ? Optional.empty() : ofUsersCode(failure);
         if (users.isPresent()) return users.get();
         if (failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage())) return line(failure.getCause()); // it only wraps

@@ -1,7 +1,12 @@
 package io.minos.scenarios.console.internal;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.internal.threads.Daemons;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The script {@code minos}, which waits for this JVM, hands signals on to it and ends as it does. A JVM that cannot start ends
@@ -35,7 +40,17 @@ public final class LauncherProcess {
      */
     public static void follow() {
         pid().ifPresent(pid -> ProcessHandle.of(pid).ifPresentOrElse(
-                launcher -> launcher.onExit().thenRun(() -> System.exit(ExitCodes.HARNESS_FAILED)),
+                launcher -> launcher.onExit().thenRun(() -> exitIfGone(pid)),
                 () -> System.exit(ExitCodes.HARNESS_FAILED)));
+    }
+
+    /** The JDK also reports an exit if it has no descriptor to read the process's state with. This look needs none. */
+    private static void exitIfGone(long pid) {
+        if (Files.exists(Path.of("/proc/" + pid))) {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, task -> Daemons.start("launcher", task))
+                    .execute(() -> exitIfGone(pid));
+        } else {
+            System.exit(ExitCodes.HARNESS_FAILED);
+        }
     }
 }
