@@ -154,7 +154,7 @@ final class ClientLinksTest {
     @Tag("long")
     void background_traffic_at_the_proxy_is_no_evidence(FaultKind kind, boolean bypasses, @TempDir Path directory)
             throws IOException {
-        try (HistoryWriter history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+        try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
             nemesis = new Nemesis(Capabilities.of(new OneNode(List.of("n1"))).with(Fabric.class, fabric), history,
                     new SplittableRandom(1));
             // A repeated, optional fault does not wait for a hit at its heal.

@@ -95,7 +95,8 @@ public final class ResourceLevelsTest {
         @Override
         public void write(Socket socket, String key, String value) throws IOException {
             socket.getOutputStream().write((key + "\n").getBytes(UTF_8));
-            Objects.requireNonNull(new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine());
+            var echo = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            Objects.requireNonNull(echo.readLine());
         }
     }
 
@@ -133,9 +134,9 @@ public final class ResourceLevelsTest {
 
     private void assertLevel(String cluster) throws IOException {
         Scenario scenario = ScenarioFile.read(scenario(cluster));
-        try (var nodes = new ManagedCluster(new ClusterSpec(new RunEnvironment() {}.program(scenario.cluster().target()),
-                        scenario.cluster(), directory.resolve("run/nodes"), Optional.empty(), new SplittableRandom(1),
-                        Set.of(), false));
+        var spec = new ClusterSpec(new RunEnvironment() {}.program(scenario.cluster().target()), scenario.cluster(),
+                directory.resolve("run/nodes"), Optional.empty(), new SplittableRandom(1), Set.of(), false);
+        try (var nodes = new ManagedCluster(spec);
                 var run = new DrivenRun(directory.resolve("run"), nodes, JsonNodeFactory.instance.objectNode())) {
             send(nodes, CALLS / 10);
             Level before = Level.now();
@@ -179,8 +180,9 @@ public final class ResourceLevelsTest {
             minos.destroyForcibly();
         }
 
-        assertThat(console).content().doesNotContain("interrupted", "Exception", "INVALID").endsWith("minos: too few file"
-                + " descriptors: the limit on open files (ulimit -n) is 300; raise it, or use fewer clients, nodes or jobs\n");
+        assertThat(console).content().doesNotContain("interrupted", "Exception", "INVALID")
+                .endsWith("minos: too few file descriptors: the limit on open files (ulimit -n) is 300;"
+                        + " raise it, or use fewer clients, nodes or jobs\n");
     }
 
     /** Returns the number of its calls. */

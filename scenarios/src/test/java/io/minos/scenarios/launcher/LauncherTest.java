@@ -80,8 +80,9 @@ class LauncherTest {
         ProcessBuilder launcher = checkout.launcher("exit 100", "run");
         launcher.command().addAll(0, List.of("sh", "-c", "ulimit -n 64; exec \"$@\"", "-"));
 
-        assertThat(MadeUpCheckout.end(launcher.start())).isEqualTo(new Ended(Cli.HARNESS_FAILED, "", "minos: too few file"
-                + " descriptors: the limit on open files (ulimit -n) is 64; raise it to 1024 or more\n"));
+        assertThat(MadeUpCheckout.end(launcher.start())).isEqualTo(new Ended(Cli.HARNESS_FAILED, "",
+                "minos: too few file descriptors: the limit on open files (ulimit -n) is 64;"
+                        + " raise it to 1024 or more\n"));
     }
 
     @Test

@@ -155,7 +155,7 @@ class MaelstromTestCommandTest {
     }
 
     @Test
-    void a_node_that_dies_within_a_line_leaves_its_request_indeterminate_and_the_run_with_a_verdict() throws IOException {
+    void a_node_that_dies_within_a_line_has_crashed_and_its_request_is_indeterminate() throws IOException {
         assertThat(broadcast("--", "-relay", "-die")).as(out.toString()).isEqualTo(1);
 
         assertThat(judgement("run").counts().info()).isPositive();

@@ -60,7 +60,7 @@ final class OptionalParts {
         }
         List<PlayedRound> storms = PlayedRound.ofStorm(history);
         Map<String, Boolean> tookEffect = faults.stream().filter(fault -> !isOfEpisode(fault))
-                .filter(fault -> storms.stream().noneMatch(round -> began(fault, round.beganNanos(), round.endedNanos())))
+                .filter(fault -> storms.stream().noneMatch(one -> began(fault, one.beganNanos(), one.endedNanos())))
                 .collect(Collectors.toMap(FaultRecord::kind, FaultRecord::effective, Boolean::logicalOr, TreeMap::new));
         tookEffect.forEach((kind, effective) -> {
             if (!effective) doubts.add("no " + kind + " of this regression test took effect");
@@ -73,7 +73,8 @@ final class OptionalParts {
 
     /** Says why the last try missed, unless one was completed. A required episode that misses is reported anyway. */
     private Optional<String> neverCompleted(String what, List<PlayedEpisode> tries) {
-        if (tries.stream().noneMatch(PlayedEpisode::optional) || tries.stream().anyMatch(one -> whyMissed(one).isEmpty())) {
+        if (tries.stream().noneMatch(PlayedEpisode::optional)
+                || tries.stream().anyMatch(one -> whyMissed(one).isEmpty())) {
             return Optional.empty();
         }
         return Optional.of(what + " in " + Quantity.of(tries.size(), "attempt") + ": "

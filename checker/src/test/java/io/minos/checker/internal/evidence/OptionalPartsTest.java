@@ -44,8 +44,9 @@ final class OptionalPartsTest {
             case "[" -> beganNanos = events.size();
             case "storm]" -> note(PlayedRound.EVENT,
                     object().put("rate", 1).put("beganNanos", beganNanos).put("endedNanos", events.size()));
-            case "1]", "2]", "1-]", "2-]" -> note(PlayedEpisode.EVENT, new PlayedEpisode(word.charAt(0) - '0', "e", true,
-                    beganNanos, events.size(), List.of(), List.of(), word.contains("-") ? "no sign came" : "", true).json());
+            case "1]", "2]", "1-]", "2-]" -> note(PlayedEpisode.EVENT, new PlayedEpisode(word.charAt(0) - '0', "e",
+                    true, beganNanos, events.size(), List.of(), List.of(),
+                    word.contains("-") ? "no sign came" : "", true).json());
             default -> addFault(word);
         }
     }

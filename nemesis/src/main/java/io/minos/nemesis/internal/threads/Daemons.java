@@ -28,7 +28,8 @@ public final class Daemons {
     /** Runs each task on a thread of its own, and waits for all, even if interrupted. It throws the first failure. */
     public static void runSideBySide(String name, List<Runnable> tasks) {
         try {
-            CompletableFuture.allOf(tasks.stream().map(task -> CompletableFuture.runAsync(task, own -> start(name, own)))
+            CompletableFuture.allOf(tasks.stream()
+                    .map(task -> CompletableFuture.runAsync(task, own -> start(name, own)))
                     .toArray(CompletableFuture[]::new)).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : e;

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /** Limits the memory of a shell, which runs the commands that it is sent. */
 @Tag("programs")
 final class MemoryLimitTest {
-    private static final String ALLOCATE = "text=x; while [ ${#text} -lt 64000000 ]; do text=$text$text; done; read -r _";
+    private static final String ALLOCATE = "text=x; while [ ${#text} -lt 64000000 ]; do text=$text$text; done;"
+            + " read -r _";
 
     private static final String LIMIT_FILES = "$(for path in $(grep -o '/.*minos-memory-.*' /proc/$$/cgroup); do echo"
             + " /sys/fs/cgroup/memory$path/memory.limit_in_bytes /sys/fs/cgroup$path/memory.max; done)";

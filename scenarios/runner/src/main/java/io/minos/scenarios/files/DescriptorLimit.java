@@ -16,8 +16,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Listens to one history, and ends its run just before this process runs out of file descriptors. Afterwards any client,
- * proxy or fault could fail in a way of its own, and the history would blame the store for that.
+ * Listens to one history, and ends its run just before this process runs out of file descriptors. Afterwards any
+ * client, proxy or fault could fail in a way of its own, and the history would blame the store for that.
  */
 public final class DescriptorLimit implements Consumer<Event> {
     /** A few programs that start at the same time take so many, for a moment. */
@@ -69,6 +69,7 @@ public final class DescriptorLimit implements Consumer<Event> {
 
     public static String advice() {
         return "too few file descriptors: the limit on open files (ulimit -n) is "
-                + (LIMIT.isPresent() ? LIMIT.getAsLong() : "reached") + "; raise it, or use fewer clients, nodes or jobs";
+                + (LIMIT.isPresent() ? LIMIT.getAsLong() : "reached")
+                + "; raise it, or use fewer clients, nodes or jobs";
     }
 }

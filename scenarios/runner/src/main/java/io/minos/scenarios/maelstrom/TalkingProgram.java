@@ -79,8 +79,8 @@ public final class TalkingProgram implements Closeable {
     }
 
     /**
-     * Sends a line, and returns the next line as {@link #next(Duration, Function)} does. The time covers both. A program
-     * that has not even taken the line by then is killed, since nothing else ends a write to a full pipe.
+     * Sends a line, and returns the next line as {@link #next(Duration, Function)} does. The time covers both. A
+     * program that has not even taken the line by then is killed, since nothing else ends a write to a full pipe.
      */
     public <T> Optional<T> exchange(String line, Duration within, Function<String, T> parser) throws IOException {
         long endNanos = System.nanoTime() + within.toNanos();

@@ -45,8 +45,8 @@ class ScheduleTest {
     void faults_are_injected_and_healed_at_their_times() throws Exception {
         run("{kind: kill, target: n2, at: 30s}, {kind: pause, target: n1, at: 5s, for: 10s}, {kind: pause, target: n3, afterOperations: 2000}");
 
-        assertThat(calls).startsWith("5 inject n1", "15 heal n1", "20 inject n3", "30 inject n2").endsWith("60 heal all")
-                .contains("60 heal n2", "60 heal n3").hasSize(7);
+        assertThat(calls).startsWith("5 inject n1", "15 heal n1", "20 inject n3", "30 inject n2")
+                .endsWith("60 heal all").contains("60 heal n2", "60 heal n3").hasSize(7);
     }
 
     @Test
@@ -113,7 +113,8 @@ class ScheduleTest {
         var allHealing = new CyclicBarrier(3);
         atHeal = () -> assertThatNoException().isThrownBy(() -> allHealing.await(60, TimeUnit.SECONDS));
 
-        run("{kind: partition, target: n1, at: 5s}, {kind: kill, target: n2, at: 6s}, {kind: pause, target: n3, at: 7s}");
+        run("{kind: partition, target: n1, at: 5s}, {kind: kill, target: n2, at: 6s},"
+                + " {kind: pause, target: n3, at: 7s}");
 
         assertThat(calls).contains("60 heal n1", "60 heal n2", "60 heal n3");
         assertThat(allHealing.isBroken()).isFalse();

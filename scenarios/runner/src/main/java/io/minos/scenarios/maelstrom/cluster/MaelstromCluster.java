@@ -160,7 +160,8 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
                     Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.of(build.watch(source)));
             process.process().onExit().thenRun(new LogStamper(log(node))::close);
             ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
-            running.put(node, new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));
+            running.put(node,
+                    new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));
             recordState(node, "started", "pid " + process.process().pid());
         }
         greet(nodes, node -> {

@@ -91,8 +91,8 @@ public final class NodeProgram implements Party, Closeable {
             }
         } catch (IOException | IllegalArgumentException e) {
             if (!closed) {
-                (e instanceof EOFException ? onEnd : onFailure).accept(new HarnessFailure(
-                        "node " + name + " " + e.getMessage() + "; its log " + log + " says last: " + LastError.of(log)));
+                (e instanceof EOFException ? onEnd : onFailure).accept(new HarnessFailure("node " + name + " "
+                        + e.getMessage() + "; its log " + log + " says last: " + LastError.of(log)));
             }
         }
     }

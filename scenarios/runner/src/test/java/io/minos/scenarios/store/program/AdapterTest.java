@@ -187,15 +187,17 @@ class AdapterTest {
         start("write) printf '{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"write_ok\",\"in_reply_to\":2}}';"
                 + " exit ;;");
 
-        assertThat(adapter.ask(Message.body("write"), Duration.ofSeconds(10)).get("type").asText()).isEqualTo("write_ok");
+        assertThat(adapter.ask(Message.body("write"), Duration.ofSeconds(10)).get("type").asText())
+                .isEqualTo("write_ok");
     }
 
     @Test
     void the_deadline_also_covers_a_request_that_is_larger_than_the_pipe_and_is_never_read() throws Exception {
         start("read) " + unasked("{\"type\":\"read_ok\",\"in_reply_to\":2}") + "sleep 600 ;;");
         adapter.ask(Message.body("read"), Duration.ofSeconds(10));
+        var large = Message.body("write").put("value", "x".repeat(2 << 20));
 
-        assertThatThrownBy(() -> adapter.ask(Message.body("write").put("value", "x".repeat(2 << 20)), Duration.ofMillis(200)))
+        assertThatThrownBy(() -> adapter.ask(large, Duration.ofMillis(200)))
                 .isInstanceOfSatisfying(Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
                 .hasMessageStartingWith("timeout");
         assertThat(adapter.isUsable()).isFalse();

@@ -32,7 +32,8 @@ final class EmbeddedRelayTest {
     void an_adapter_meets_no_closed_pipe_if_its_relay_is_ended_first() throws IOException {
         var anyPort = new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0);
         Path log = directory.resolve("log");
-        TiedProcess node = TiedProcess.start(new ProcessBuilder(EmbeddedRelay.node(anyPort, List.of("perl", "-e", ADAPTER)))
+        List<String> command = EmbeddedRelay.node(anyPort, List.of("perl", "-e", ADAPTER));
+        TiedProcess node = TiedProcess.start(new ProcessBuilder(command)
                 .directory(directory.toFile()).redirectError(log.toFile()));
         try {
             await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(directory.resolve("started")));

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * A timed fault with a lane that heals it when its time is over or the load ends. Its {@link Timetable} may be busy with
- * another fault then, such as a slow restart. Whichever of the two comes first performs the heal. Thread-safe.
+ * A timed fault with a lane that heals it when its time is over or the load ends. Its {@link Timetable} may be busy
+ * with another fault then, such as a slow restart. Whichever of the two comes first performs the heal. Thread-safe.
  */
 final class PunctualHeal implements Faults.Injected {
     private static final Duration UNTIL_THE_END = Duration.ofDays(3650);
