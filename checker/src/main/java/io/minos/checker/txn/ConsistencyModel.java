@@ -48,7 +48,7 @@ public enum ConsistencyModel {
     STRONG_SNAPSHOT_ISOLATION(of(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED), EnumSet.of(G_NONADJACENT_REALTIME)),
     STRICT_SERIALIZABLE(of(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION), EnumSet.of(G2_ITEM_REALTIME));
 
-    /** Elle's other names. The last two rows have levels that neither Elle nor Minos tells from a weaker one. */
+    /** Elle's other names. */
     private static final Map<ConsistencyModel, Set<String>> OTHER_NAMES = Map.ofEntries(
             Map.entry(READ_UNCOMMITTED, Set.of("pl-1")),
             Map.entry(CURSOR_STABILITY, Set.of("pl-cs")),
@@ -62,8 +62,15 @@ public enum ConsistencyModel {
             Map.entry(STRONG_READ_UNCOMMITTED, Set.of("strong-pl-1")),
             Map.entry(STRONG_READ_COMMITTED, Set.of("strong-pl-2")),
             Map.entry(STRICT_SERIALIZABLE, Set.of("pl-ss", "strong-serializable", "linearizable")),
-            Map.entry(READ_COMMITTED, Set.of("pl-2", "monotonic-view", "pl-2l", "monotonic-snapshot-read", "pl-msr")),
-            Map.entry(CONSISTENT_VIEW, Set.of("pl-2+", "forward-consistent-view", "pl-fcv", "update-serializable", "pl-3u")));
+            Map.entry(READ_COMMITTED, Set.of("pl-2")),
+            Map.entry(CONSISTENT_VIEW, Set.of("pl-2+")));
+
+    /** Adya's levels that have no search here, each with a level that implies it and one that it implies. */
+    private static final Map<Set<String>, List<ConsistencyModel>> UNDECIDED = Map.of(
+            Set.of("monotonic-view", "pl-2l"), List.of(CONSISTENT_VIEW, READ_COMMITTED),
+            Set.of("monotonic-snapshot-read", "pl-msr"), List.of(SNAPSHOT_ISOLATION, READ_COMMITTED),
+            Set.of("forward-consistent-view", "pl-fcv"), List.of(SNAPSHOT_ISOLATION, CONSISTENT_VIEW),
+            Set.of("update-serializable", "pl-3u"), List.of(SERIALIZABLE, CONSISTENT_VIEW));
 
     private final Set<ConsistencyModel> weaker;
     private final Set<Phenomenon> forbids;
@@ -95,6 +102,12 @@ public enum ConsistencyModel {
      */
     public static ConsistencyModel named(String name) {
         String wanted = name.toLowerCase(Locale.ROOT).replaceFirst("^:", "");
+        UNDECIDED.forEach((names, bounds) -> {
+            if (names.contains(wanted)) {
+                throw new IllegalArgumentException("Minos cannot decide " + wanted + "; name " + bounds.get(0)
+                        + ", which implies it, or " + bounds.get(1) + ", which is weaker");
+            }
+        });
         return Stream.of(values()).filter(model -> model.toString().equals(wanted) || OTHER_NAMES.getOrDefault(model, Set.of()).contains(wanted))
                 .findFirst().orElseThrow(() -> new IllegalArgumentException(
                 "there is no consistency model " + name + "; there are " + Stream.of(values()).map(ConsistencyModel::toString).collect(Collectors.joining(", "))));

@@ -96,6 +96,11 @@ class CheckAtLevelTest {
             check @stale.jsonl --model register --reads eventual      | 254 | without --model
             check @lists.jsonl -m list-append                         | 1   | G2-item
             check @lists.jsonl -m list-append -c snapshot-isolation   | 0   | demonstrated: 3 transactions
+            check @skew.edn -m list-append -c consistent-view         | 0   | allows the observed G2-item
+            check @skew.edn -m list-append -c update-serializable     | 254 | name serializable, which implies it
+            check @run -c PL-FCV                                      | 254 | or consistent-view, which is weaker
+            check @run -c monotonic-view                              | 254 | name consistent-view, which implies it
+            check @run -c monotonic-snapshot-read                     | 254 | or read-committed, which is weaker
             check @run -m rw-register                                 | 1   | G2-item
             check -m rw-register -c causal --require-proof @run       | 0   | demonstrated: 3 transactions
             levels @stale.jsonl                                       | 254 | has no transactions
