@@ -190,7 +190,7 @@ public final class Ruling {
         passed = NO_ANOMALY_FOUND;
     }
 
-    /** States that a search ended without a decision, so that a pass rests on the weaker tests beside it. */
+    /** States that a search ended without a decision, so that the check passes only if the certificate proves it. */
     public void searchGaveUp(String reason) {
         fact(CheckResult.SEARCH_GAVE_UP, reason);
         noAnomalyFound();

@@ -218,7 +218,9 @@ public final class Judge {
     private Judgement compose(CheckedHistory checked, List<CheckResult> found, Map<String, Supplier<Stream<String>>> logs,
             Optional<String> lostUnderHint) {
         List<CheckResult> results = new ArrayList<>(found);
-        if (checked.history().run().has(HistoryReader.CUT_OFF_LINE)) results.replaceAll(MissingEvidence::unproved);
+        if (checked.history().run().has(HistoryReader.CUT_OFF_LINE)) results.replaceAll(MissingEvidence::cutOff);
+        // The certificate is UNKNOWN by itself, unless other checks have decided what its search gave up on.
+        results.replaceAll(one -> one.check().equals(Certification.NAME) ? one : MissingEvidence.unlessDecided(one));
         proofs.stream().distinct().forEach(check -> requireProof(check, results));
         results.replaceAll(result -> CheckRegistry.isMeasured(result.check()) ? result.withPassed().resting(CheckResult.Basis.MEASURED) : result.withPassed());
         return new RunVerdict(checked, results).judgement(logs, lostUnderHint);

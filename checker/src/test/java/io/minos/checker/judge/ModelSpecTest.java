@@ -3,7 +3,6 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.check.Ruling;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.EdnNotation;
@@ -407,12 +406,12 @@ class ModelSpecTest {
     }
 
     @Test
-    void a_file_that_is_cut_off_is_never_proved() throws IOException {
+    void a_file_that_is_cut_off_does_not_pass() throws IOException {
         EdnNotation.read(directory, "write 1 | read -> 1 | read -> 2");
         Path file = directory.resolve("history.edn");
         Recording cut = HistoryFile.read(Files.writeString(file, Files.readString(file).replaceAll("}\n$", "")), null);
         var spec = new ModelSpec("register", null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE, null);
         assertThat(new Judge(Runnable::run, Duration.ofMinutes(1)).judge(cut.history(Map.of()), List.of(spec.check(cut)))
-                .checks().get(0).passed()).isEqualTo(Ruling.NO_ANOMALY_FOUND);
+                .verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 }

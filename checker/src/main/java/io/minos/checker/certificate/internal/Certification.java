@@ -113,9 +113,7 @@ public final class Certification {
             return addTo(results, history, checked, lines.get(), budget, dated, UnaryOperator.identity());
         } catch (OutOfMemoryError e) {
             var ruling = new Ruling(NAME, GUARANTEE, history);
-            String reason = GAVE_UP + " for lack of memory";
-            if (history.run().has("target")) ruling.unfinished(reason + "; raise the heap with MINOS_JAVA_OPTS");
-            else ruling.searchGaveUp(reason);
+            ruling.unfinished(GAVE_UP + " for lack of memory; raise the heap with MINOS_JAVA_OPTS");
             return Stream.concat(results.stream(), Stream.of(ruling.result("no certificate was found"))).toList();
         }
     }
@@ -150,16 +148,6 @@ public final class Certification {
         boolean statesWorkloads = !PlannedWorkloads.keyModels(checked).isEmpty();
         FoundOrders.take(judged, check).flatMap(orders -> WeakSteps.of(scope, allowances, orders, statesWorkloads))
                 .ifPresent(weakerParts::addAll);
-        boolean hasGivenUp = bugs.results().stream()
-                .anyMatch(result -> result.check().equals(check) && result.whySearchGaveUp().isPresent());
-        if (!hasGivenUp) return;
-        String reason = "the search for an order of the " + scope.part() + " gave up";
-        if (isIndispensable(scope.part() == WeakScope.Part.READS ? OperationFamily.REGISTERS
-                : OperationFamily.TRANSACTIONS)) {
-            ruling.unfinished(reason + "; raise --check-time");
-        } else {
-            ruling.searchGaveUp(reason);
-        }
     }
 
     private @Nullable Proof prove() {
@@ -182,7 +170,9 @@ public final class Certification {
             }
             if (!mayGoOnWithout((SearchResult.Failed) result)) return null;
         }
-        ruling.searchGaveUp("too many operations are unexplained to verify an order of the others");
+        String reason = "too many operations are unexplained to verify an order of the others";
+        if (bugs.isEmpty()) ruling.unfinished(reason);
+        else ruling.searchGaveUp(reason);
         return null;
     }
 
@@ -196,13 +186,15 @@ public final class Certification {
     }
 
     /**
-     * Other programs' histories pass without a certificate. So do the objects that a store such as an SQL database
-     * implements itself, and the transactions beside them.
+     * Other programs' histories pass without a certificate, if the operations' own check has replayed an order. So do
+     * the objects that a store such as an SQL database implements itself, and the transactions beside them.
      */
     private boolean isIndispensable(OperationFamily family) {
         boolean isOfDatabase = family.isOfObjects() || (family == OperationFamily.TRANSACTIONS
                 && parsed.operations().stream().anyMatch(one -> one.family().isOfObjects()));
-        return bugs.isEmpty() && parsed.header().namesStore() && !isOfDatabase;
+        boolean isDemonstrated = bugs.results().stream()
+                .anyMatch(result -> family.checks().contains(result.check()) && result.proved());
+        return bugs.isEmpty() && (!isDemonstrated || (parsed.header().namesStore() && !isOfDatabase));
     }
 
     /** Reports a failure, and returns whether a certificate for the rest of the history is worth finding. */
@@ -222,6 +214,8 @@ public final class Certification {
         Set<OperationFamily> families = EnumSet.noneOf(OperationFamily.class);
         families.addAll(claim.withoutFamilies());
         Set<Long> operations = new HashSet<>(claim.withoutOperations());
+        // Without a violation, the family's own check has replayed it, and more omissions would be of no use.
+        if (bugs.isEmpty()) families.add(operation.family());
         switch (operation.family()) {
             case REGISTERS, SETS, LISTINGS, TRANSACTIONS -> {
                 // Without one writer of a key, the verifier leaves out all that depends on the key.

@@ -1,6 +1,5 @@
 package io.minos.checker.internal.evidence;
 
-import io.minos.checker.check.Ruling;
 import io.minos.checker.interop.Accesses;
 import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
@@ -8,9 +7,9 @@ import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,13 +57,21 @@ public final class MissingEvidence {
         return missing;
     }
 
-    /** Returns the result for a file that is cut off: a proof of a part is no proof of the history. */
-    public static CheckResult unproved(CheckResult result) {
-        if (!result.proved()) return result;
-        Map<String, Object> facts = new LinkedHashMap<>(result.facts());
-        facts.put(Ruling.PASSED, Ruling.NO_ANOMALY_FOUND);
-        return new CheckResult(result.check(), result.promise(), result.verdict(), result.reason(), List.of(), 0, facts,
-                result.millis());
+    /** Returns the result for a file that is cut off: a pass of a part is no pass of the history. */
+    public static CheckResult cutOff(CheckResult result) {
+        return doubted(result, "the file is cut off; to check only its whole events, remove the rest");
+    }
+
+    /** Returns UNKNOWN in place of a pass whose search gave up. */
+    public static CheckResult unlessDecided(CheckResult result) {
+        return result.whySearchGaveUp().map(why -> doubted(result, why)).orElse(result);
+    }
+
+    /** Returns UNKNOWN for this reason in place of a pass, and any other result as it is. */
+    public static CheckResult doubted(CheckResult result, String reason) {
+        return result.verdict() != Verdict.VALID ? result : new CheckResult(result.check(), result.promise(),
+                Verdict.UNKNOWN, reason, List.of(), 0, result.resting(CheckResult.Basis.NO_ANOMALY_FOUND).facts(),
+                result.millis()).withPassed();
     }
 
     private static List<String> unserved(List<Recorded> writes, Recording recording) {

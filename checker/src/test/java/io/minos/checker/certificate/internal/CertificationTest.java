@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -233,9 +234,9 @@ class CertificationTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
     }
 
-    private List<CheckResult> certified(Script script, UnaryOperator<SearchResult> bug) {
+    private List<CheckResult> certified(Script script, UnaryOperator<SearchResult> bug, CheckResult... others) {
         History history = HistoryReader.read(script.writeTo(directory));
-        return Certification.addTo(List.of(), history, history, HistoryLines.parse(history), Budget.unlimited(),
+        return Certification.addTo(List.of(others), history, history, HistoryLines.parse(history), Budget.unlimited(),
                 UnaryOperator.identity(), bug);
     }
 
@@ -248,13 +249,17 @@ class CertificationTest {
     }
 
     @Test
-    void a_search_that_gives_up_is_unknown_for_a_run_and_not_proved_for_another_programs_history() {
+    void a_search_that_gives_up_is_unknown_unless_a_check_has_replayed_another_programs_history() {
         UnaryOperator<SearchResult> givesUp = result -> result instanceof SearchResult.Failed failed
                 ? new SearchResult.Failed(false, failed.obstacle(), failed.cells()) : result;
-        Function<String, CheckResult> under = header -> certified(new Script(header).write("r/x", "a").read("r/x", "b"), givesUp).get(0);
+        var passed = new CheckResult("linearizable-register", "", Verdict.VALID, "", List.of(), 0, Map.of(), 0);
+        BiFunction<String, Basis, CheckResult> under = (header, basis) -> certified(
+                new Script(header).write("r/x", "a").read("r/x", "b"), givesUp, passed.resting(basis)).get(1);
 
-        assertThat(under.apply("'target':'store'").verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(under.apply("").passedAndReason()).startsWith("no anomaly found, but the search gave up");
+        assertThat(under.apply("'target':'store'", Basis.DEMONSTRATED).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(under.apply("", Basis.NO_ANOMALY_FOUND).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(under.apply("", Basis.DEMONSTRATED).passedAndReason())
+                .startsWith("no anomaly found, but the search gave up");
     }
 
     @Test

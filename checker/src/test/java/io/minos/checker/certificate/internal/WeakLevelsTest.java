@@ -5,10 +5,12 @@ import static io.minos.checker.certificate.internal.Script.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.txn.internal.check.Isolation;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.CheckResult.Basis;
 import io.minos.checker.verdict.Judgement;
@@ -21,14 +23,15 @@ import io.minos.verifier.internal.replay.Proof;
 import io.minos.verifier.internal.replay.RunCertificate;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The classic anomalies. The certificate that proves one at a level must prove nothing at the next stronger level. */
 class WeakLevelsTest {
@@ -161,16 +164,25 @@ class WeakLevelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', quoteCharacter = '"', value = {",'target':'nats'; UNKNOWN", "\"\"; VALID"})
-    void a_search_that_gives_up_is_no_pass_for_a_run_of_minos(String target, Verdict verdict) {
+    @ValueSource(strings = {",'target':'nats'", ""})
+    void a_search_that_gives_up_is_no_pass(String target) {
         History history = HistoryReader.read(transactions("serializable", "A x=1 | B x?1", target).writeTo(directory));
-        var gaveUp = new CheckResult(new Isolation().name(), "", Verdict.VALID, "", List.of(), 0,
-                Map.of(CheckResult.SEARCH_GAVE_UP, "no time"), 0);
+        Check givesUp = new Check() {
+            @Override
+            public String name() {
+                return "isolation";
+            }
 
-        List<CheckResult> results = Certification.addTo(List.of(gaveUp), history, history,
-                () -> HistoryLines.parse(history), Budget.unlimited(), UnaryOperator.identity());
+            @Override
+            public CheckResult check(History judged, Budget budget) {
+                var ruling = new Ruling(name(), "", judged);
+                ruling.searchGaveUp("no time");
+                return ruling.result("");
+            }
+        };
 
-        assertThat(results.get(1).verdict()).isEqualTo(verdict);
-        assertThat(results.get(1).passedAndReason()).contains("gave up");
+        assertThat(new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(givesUp)).verdict())
+                .isEqualTo(Verdict.UNKNOWN);
+        assertThat(check(Script.judge(history), "isolation").verdict()).isEqualTo(Verdict.VALID);
     }
 }

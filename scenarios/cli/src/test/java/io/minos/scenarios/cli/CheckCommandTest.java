@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,9 +72,17 @@ class CheckCommandTest {
     @Test
     void the_lines_for_scripts_come_with_a_warning_about_a_cut() throws IOException {
         String cut = file("cut.edn", VALID + "{:process 1, :type");
-        assertThat(check("--output", "text", cut, "--model", "register")).isZero();
-        assertThat(out.toString().lines()).containsExactly(cut + " \t true");
+        assertThat(check("--output", "text", cut, "--model", "register")).isEqualTo(2);
+        assertThat(out.toString().lines()).containsExactly(cut + " \t unknown");
         assertThat(err.toString()).startsWith("minos: " + cut + ": ");
+    }
+
+    @Test
+    void a_file_that_is_cut_off_can_fail_and_cannot_pass() throws IOException {
+        String read = "{:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :ok, :f :read, :value 1";
+        assertThat(check(file("whole.edn", VALID + read + "}"), "--model", "register")).isZero();
+        assertThat(check(file("cut.edn", VALID + read), "--model", "register")).isEqualTo(2);
+        assertThat(check(file("bad.edn", INVALID + read), "--model", "register")).isEqualTo(1);
     }
 
     @Test
@@ -105,7 +112,7 @@ class CheckCommandTest {
 
     /** The history is a shuffled serial one, and the search may use hardly any memory. */
     @Test
-    void a_pass_whose_search_gave_up_says_so_last_in_every_format() throws IOException {
+    void a_history_whose_search_gave_up_is_unknown() throws IOException {
         var random = new Random(1);
         int[] state = new int[5];
         List<String> events = new ArrayList<>();
@@ -118,18 +125,10 @@ class CheckCommandTest {
         }
         Collections.shuffle(events, random);
         String hard = file("hard.edn", String.join("", events));
-        List<String> common = List.of(hard, "--model", "rw-register", "-c", "serializable", "--memory", "1KiB");
-        Function<List<String>, String> lastLine = more -> {
-            assertThat(check(Stream.concat(common.stream(), more.stream()).toArray(String[]::new))).isZero();
-            return out.toString().lines().reduce((first, next) -> next).orElseThrow();
-        };
 
-        assertThat(lastLine.apply(List.of())).contains("this pass is no proof, because the search for an order");
-        assertThat(lastLine.apply(List.of(hard))).endsWith("the search gave up on 2 of the valid ones");
-        assertThat(lastLine.apply(List.of("--output", "text"))).endsWith("true");
-        assertThat(err.toString()).contains("this pass is no proof");
-        assertThat(lastLine.apply(List.of("--json"))).isEqualTo("}");
-        assertThat(out.toString()).contains("\"search\" : \"the search for an order ran out");
+        assertThat(check(hard, "--model", "rw-register", "-c", "serializable", "--memory", "1KiB")).isEqualTo(2);
+        assertThat(out.toString()).contains("the search for an order ran out");
+        assertThat(check(hard, "--model", "rw-register", "-c", "serializable")).isZero();
     }
 
     @Test

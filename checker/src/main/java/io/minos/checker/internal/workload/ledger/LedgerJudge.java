@@ -54,7 +54,6 @@ public final class LedgerJudge {
     private final List<Ledger> ledgers = new ArrayList<>();
     private final List<Ledger> postponed = new ArrayList<>();
     private final Budget budget;
-    private final boolean needsJointOrder;
     private int effort = 1;
     private long undecided;
     private boolean inRealTime = true;
@@ -68,7 +67,6 @@ public final class LedgerJudge {
         finalReads = indices(requests, SettledReads.finalAmong(requests, history)
                 .and(read -> !level.realTime() || markedReads.contains(read.index())));
         windows = LossWindows.of(history);
-        needsJointOrder = false;
         this.level = level;
         this.ruling = ruling;
         this.budget = budget;
@@ -79,7 +77,6 @@ public final class LedgerJudge {
         markedReads = Set.of();
         finalReads = Set.of();
         windows = LossWindows.NONE;
-        needsJointOrder = true;
         this.level = level;
         this.ruling = ruling;
         this.budget = budget;
@@ -246,8 +243,6 @@ public final class LedgerJudge {
         for (Ledger ledger : postponed) {
             add(ledger, undecided > 0 || ruling.hasAnomalies() ? new Undecided() : decide(ledger));
         }
-        if (!needsJointOrder) effort = 1;
-        String apart = "";
         if (level.session() && level.view() != View.ANY_SUBSET && !inRealTime && ledgers.size() > 1 && undecided == 0
                 && !ruling.hasAnomalies()) {
             Ledger joint = Ledger.joined(ledgers);
@@ -256,7 +251,7 @@ public final class LedgerJudge {
                 finding = search(joint);
                 if (finding instanceof Undecided) noteUnidentifiedLoss(joint);
             }
-            if (finding instanceof Undecided && needsJointOrder) {
+            if (finding instanceof Undecided) {
                 ruling.unfinished("each of " + ledgers.size() + " objects is " + level.name()
                         + " by itself, but the search for one order of all gave up");
             }
@@ -266,8 +261,7 @@ public final class LedgerJudge {
                         + " to have caught up");
                 finding = new Undecided();
             }
-            if (finding instanceof Undecided) apart = ", each by itself";
-            else lost.clear();
+            if (!(finding instanceof Undecided)) lost.clear();
             record(finding);
         }
         ruling.lost(lost);
@@ -279,7 +273,7 @@ public final class LedgerJudge {
                     + Quantity.of(ledgers.size(), ledgers.get(0).ofAccounts() ? "bank" : "counter")
                     + ", although no single read is too low or too high");
         }
-        return "; " + (level.realTime() ? "linearizable" : level.name()) + apart
+        return "; " + (level.realTime() ? "linearizable" : level.name())
                 + (lost.isEmpty() ? "" : ", with lost writes");
     }
 }

@@ -40,7 +40,9 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
                     .thenComparingLong(CheckResult::lostWriteCount));
 
     public LevelTable {
-        results = Collections.unmodifiableMap(new EnumMap<>(results));
+        results = new EnumMap<>(results);
+        results.replaceAll((level, result) -> MissingEvidence.unlessDecided(result));
+        results = Collections.unmodifiableMap(results);
     }
 
     /** Returns the check of a run's transactions of one model; empty if the run has none. */
@@ -64,7 +66,7 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
             committed += committed(part);
         }
         if (run.run().has(HistoryReader.CUT_OFF_LINE)) {
-            results.replaceAll((level, result) -> MissingEvidence.unproved(result));
+            results.replaceAll((level, result) -> MissingEvidence.cutOff(result));
         }
         return new LevelTable(results, committed);
     }
@@ -83,7 +85,7 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
         if (weakest.verdict() != Verdict.VALID) {
             Stream.of(ConsistencyModel.values()).forEach(level -> results.merge(level, weakest, WORSE));
         }
-        if (recording.isCutOff()) results.replaceAll((level, result) -> MissingEvidence.unproved(result));
+        if (recording.isCutOff()) results.replaceAll((level, result) -> MissingEvidence.cutOff(result));
         return new LevelTable(results, committed(results));
     }
 

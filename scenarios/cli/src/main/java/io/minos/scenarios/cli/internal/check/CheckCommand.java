@@ -441,7 +441,6 @@ public final class CheckCommand extends StoreCommand {
             terminal().println(checked.file() + " \t " + CheckText.validity(checked.exitCode()));
             Objects.requireNonNullElse(checked.remarks(), List.<String>of())
                     .forEach(note -> warn(checked.file(), note));
-            checked.whySearchGaveUp().ifPresent(why -> warn(checked.file(), CheckText.gaveUp(why)));
         } else if (printsProse()) {
             CheckText.lines(checked, files.size() == 1).forEach(terminal()::println);
         }

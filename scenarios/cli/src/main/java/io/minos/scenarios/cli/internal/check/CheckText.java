@@ -63,12 +63,7 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         if (whole && !result.anomalies().isEmpty()) {
             lines.addAll(anomalies(result));
         }
-        checked.whySearchGaveUp().ifPresent(why -> lines.add("         note: " + gaveUp(why)));
         return lines;
-    }
-
-    static String gaveUp(String why) {
-        return "this pass is no proof, because " + PlainText.line(why) + "; --require-proof makes it UNKNOWN";
     }
 
     /** The first with all that shows it, the others by name. */
@@ -93,9 +88,8 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         long wrong = files.stream().filter(file -> file.error() != null).count();
         String verdicts = Stream.of(Verdict.VALID, Verdict.INVALID, Verdict.UNKNOWN)
                 .map(verdict -> counts.getOrDefault(verdict, 0L) + " " + verdict.toString().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", "));
-        long gaveUp = files.stream().filter(file -> file.whySearchGaveUp().isPresent()).count();
         return files.size() + " files: " + verdicts + (wrong == 0 ? "" : ", " + wrong + " not readable")
-                + (gaveUp == 0 ? "" : "; the search gave up on " + gaveUp + " of the valid ones") + System.lineSeparator();
+                + System.lineSeparator();
     }
 
     /** @param reports the directories with the reports, by the positions of their files */

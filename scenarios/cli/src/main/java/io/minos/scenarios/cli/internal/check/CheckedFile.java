@@ -52,12 +52,6 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
         return CrossCheck.in(checks != null ? checks : Stream.ofNullable(result).toList()).stream().anyMatch(CrossCheck::isDisputed);
     }
 
-    Optional<String> whySearchGaveUp() {
-        Stream<CheckResult> all = checks != null ? checks.stream() : Stream.ofNullable(result);
-        return verdict != Verdict.VALID ? Optional.empty()
-                : all.map(CheckResult::whySearchGaveUp).flatMap(Optional::stream).findFirst();
-    }
-
     /** Returns why it has its verdict, or none. */
     String reason() {
         if (error != null) return error;

@@ -58,9 +58,6 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
             lines.addAll(List.of("", kind + " (" + kind.commonName() + "), for example:"));
             lines.addAll(wrapped("  ", example(anomaly)));
         });
-        String gaveUp = table.with(Verdict.VALID).stream().filter(level -> result(level).whySearchGaveUp().isPresent())
-                .map(Object::toString).collect(Collectors.joining(", "));
-        if (!gaveUp.isEmpty()) lines.add("The search gave up, so these passes are no proofs: " + gaveUp);
         return lines;
     }
 
@@ -128,7 +125,6 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
             ObjectNode one = levels.addObject().put("level", level.toString()).putPOJO("verdict", result.verdict());
             if (result.verdict() == Verdict.VALID) one.put("passed", result.passed());
             else one.put("reason", result.reason());
-            result.whySearchGaveUp().ifPresent(why -> one.put(CheckResult.SEARCH_GAVE_UP, why));
             if (result.lostWriteCount() > 0) one.put("lostWriteCount", result.lostWriteCount());
             result.anomalies().stream().limit(1)
                     .forEach(first -> one.put("anomaly", first.kind()).putPOJO("operations", first.operations()));
