@@ -24,15 +24,17 @@ import java.util.stream.Stream;
  * @param replicas what holds of reads at replicas, if that is less
  * @param lostUnder the kinds of fault that may lose writes which are not durable; empty if every fault may
  * @param survives the kinds of fault that a hunt draws only because they are named here; a history does not carry it
+ * @param isolationUnstated whether the level is {@code read-uncommitted} only because nobody has named one
  */
 public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
         boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder,
-        List<String> survives) {
+        List<String> survives, boolean isolationUnstated) {
 
     /** The field of a scenario file and of the run event. */
     public static final String FIELD = "promises";
 
     private static final String LOST_UNDER = "lostUnder";
+    private static final String ISOLATION_UNSTATED = "isolationUnstated";
     private static final int KINDS_NAMED_MAX = 5;
 
     /** What is expected of a store that states nothing: the strongest guarantees, under every fault. */
@@ -89,6 +91,13 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     /** The levels of the whole history, while the others then hold of the history without its reads at replicas. */
     public record Replicas(Reads reads, ConsistencyModel isolation) {}
 
+    /** Creates guarantees that name their isolation level. */
+    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
+            boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder,
+            List<String> survives) {
+        this(reads, isolation, durable, faults, settle, stated, detects, replicas, lostUnder, survives, false);
+    }
+
     /** Creates guarantees that name no kind of fault which the store survives. */
     public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
             boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder) {
@@ -114,6 +123,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     }
 
     public Guarantees {
+        // Any other default is the strictest level that fits the reads, so it leaves no question open.
+        isolationUnstated &= isolation == ConsistencyModel.READ_UNCOMMITTED;
         detects = List.copyOf(detects);
         lostUnder = List.copyOf(new TreeSet<>(lostUnder));
         survives = List.copyOf(new TreeSet<>(survives));
@@ -137,7 +148,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     /** Returns the same guarantees, except that these kinds of fault may lose writes; every kind if there are none. */
     public Guarantees losingUnder(List<String> faultKinds) {
-        return new Guarantees(reads, isolation, false, faults, settle, true, detects, replicas, faultKinds, survives);
+        return new Guarantees(reads, isolation, false, faults, settle, true, detects, replicas, faultKinds, survives,
+                isolationUnstated);
     }
 
     /** Returns the same guarantees, except under this kind of fault. */
@@ -146,7 +158,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         if (faults.except()) kinds.add(faultKind);
         else kinds.remove(faultKind);
         return new Guarantees(reads, isolation, durable, new Coverage(kinds, faults.except()), settle, true, detects,
-                replicas, lostUnder, survives);
+                replicas, lostUnder, survives, isolationUnstated);
     }
 
     /** Returns the same guarantees with other levels. */
@@ -156,7 +168,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     }
 
     public Guarantees withReplicas(Optional<Replicas> others) {
-        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others, lostUnder, survives);
+        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others, lostUnder, survives,
+                isolationUnstated);
     }
 
     public boolean hasLinearizableReads() {
@@ -211,6 +224,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         ObjectNode value = run.putObject(FIELD).put("reads", reads.toString()).put("isolation", isolation.toString())
                 .put("durable", durable).put("settleMillis", settle.toMillis());
         if (!faults.equals(Coverage.ALL)) faults.kinds().forEach(value.putArray(faults.field())::add);
+        if (isolationUnstated) value.put(ISOLATION_UNSTATED, true);
         if (!lostUnder.isEmpty()) lostUnder.forEach(value.putArray(LOST_UNDER)::add);
         replicas.ifPresent(own -> value.putObject("replicas").put("reads", own.reads().toString())
                 .put("isolation", own.isolation().toString()));
@@ -240,7 +254,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
             return new Guarantees(Reads.named(value.path("reads").asText()),
                     ConsistencyModel.named(value.path("isolation").asText()), value.get("durable").asBoolean(),
                     coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true, List.of(),
-                    Optional.empty(), kinds(value, LOST_UNDER))
+                    Optional.empty(), kinds(value, LOST_UNDER), List.of(), value.path(ISOLATION_UNSTATED).asBoolean())
                     .withReplicas(value.optional("replicas").map(own -> new Replicas(Reads.named(own.path("reads").asText()),
                             ConsistencyModel.named(own.path("isolation").asText()))));
         } catch (IllegalArgumentException e) {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -49,8 +50,6 @@ public final class Judge {
     /** The fact of a run that says in which ways the store's promises are weaker than the default. */
     public static final String WEAKER_PROMISES = "weakerPromises";
 
-    /** The fact of a run that has lost writes under a fault that ends no process. It suggests {@code lostUnder}. */
-    public static final String LOST_UNDER_HINT = "lostUnderHint";
     /** The fact of a run with a sentence for each check whose violations a fault excuses. */
     public static final String EXCUSED_VIOLATIONS = "excusedViolations";
 
@@ -143,7 +142,7 @@ public final class Judge {
         List<CheckResult> certified = guarded(Certification.NAME, named,
                 results -> Certification.addTo(results, history, checked.main(), lines, budget(history), dated));
         return compose(checked, guarded("cross-check", certified, results -> crossChecked(results, checked.main())),
-                context.logs(), LostUnderHint.of(checked, selection.checks(), this::run));
+                context.logs(), restated -> judgeRun(restated, context));
     }
 
     private List<CheckResult> crossChecked(List<CheckResult> results, History history) {
@@ -184,7 +183,8 @@ public final class Judge {
      * nodes' logs and without a certificate, and returns the first check that is INVALID.
      */
     public Optional<CheckResult> firstViolation(History soFar) {
-        return judge(soFar, select(soFar, CheckContext.NONE), Map.of()).checks().stream().filter(check -> check.verdict() == Verdict.INVALID).findFirst();
+        return check(soFar, select(soFar, CheckContext.NONE).checks(), Map.of(), List.of()).results().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID).findFirst();
     }
 
     /** Judges a history by the chosen checks, and reports the others as skipped. */
@@ -198,7 +198,7 @@ public final class Judge {
      */
     public Judgement judge(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
         CheckedHistory checked = check(recorded, checks, logs, notRun);
-        return compose(checked, checked.results(), logs, LostUnderHint.of(checked, checks, this::run));
+        return compose(checked, checked.results(), logs, restated -> judge(restated, checks, logs, notRun));
     }
 
     /** A violation must also stand if the faults whose heals are unconfirmed have stayed in force. */
@@ -216,14 +216,15 @@ public final class Judge {
     }
 
     private Judgement compose(CheckedHistory checked, List<CheckResult> found, Map<String, Supplier<Stream<String>>> logs,
-            Optional<String> lostUnderHint) {
+            Function<History, Judgement> judgeAgain) {
         List<CheckResult> results = new ArrayList<>(found);
         if (checked.history().run().has(HistoryReader.CUT_OFF_LINE)) results.replaceAll(MissingEvidence::cutOff);
         // The certificate is UNKNOWN by itself, unless other checks have decided what its search gave up on.
         results.replaceAll(one -> one.check().equals(Certification.NAME) ? one : MissingEvidence.unlessDecided(one));
         proofs.stream().distinct().forEach(check -> requireProof(check, results));
         results.replaceAll(result -> CheckRegistry.isMeasured(result.check()) ? result.withPassed().resting(CheckResult.Basis.MEASURED) : result.withPassed());
-        return new RunVerdict(checked, results).judgement(logs, lostUnderHint);
+        UnstatedGuarantees.doubt(checked, results, judgeAgain);
+        return new RunVerdict(checked, results).judgement(logs);
     }
 
     private static void requireProof(String check, List<CheckResult> results) {

@@ -60,7 +60,7 @@ final class RunVerdict {
         if (results.isEmpty() || history.operations().isEmpty()) verdict = verdict.and(Verdict.UNKNOWN);
     }
 
-    Judgement judgement(Map<String, Supplier<Stream<String>>> logs, Optional<String> lostUnderHint) {
+    Judgement judgement(Map<String, Supplier<Stream<String>>> logs) {
         List<FaultRecord> injected = EventIndex.of(main).records();
         Counts counts = counts(history);
         reason = reason(verdict, results, counts, injected);
@@ -80,7 +80,6 @@ final class RunVerdict {
         }
         Map<String, Object> facts = facts(logs);
         unfinished.ifPresent(why -> facts.put(RunEnd.UNFINISHED, why));
-        lostUnderHint.ifPresent(hint -> facts.put(Judge.LOST_UNDER_HINT, hint));
         if (!failures.isEmpty()) facts.put(Judgement.HARNESS_FAILURES, failures);
         List<FaultRecord> faults = Stream.concat(injected.stream(), EventIndex.of(history).neverInjected().stream())
                 .toList();

@@ -202,7 +202,6 @@ public final class SegmentedJudgement {
         if (!failures.isEmpty()) {
             run.put(Judgement.HARNESS_FAILURES, List.copyOf(failures));
         }
-        run.computeIfAbsent(Judge.LOST_UNDER_HINT, judgement.run()::get);
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> sentences) {
             sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
             run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));

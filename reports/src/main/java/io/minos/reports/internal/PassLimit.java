@@ -30,7 +30,6 @@ public record PassLimit(String text, String topic) {
                         new PassLimit(skippedFaults(judgement), SKIPPED_FAULTS),
                         new PassLimit(weakerPromises(judgement), "weaker guarantees"),
                         new PassLimit(toleratedLosses(judgement), LOST_WRITES),
-                        new PassLimit(lostUnderHint(judgement), ""),
                         new PassLimit(excusedViolations(judgement), EXCUSED_VIOLATIONS),
                         new PassLimit(skipped(judgement), "skipped checks"),
                         new PassLimit(excusedCrashes(judgement), "excused crashes"),
@@ -45,11 +44,6 @@ public record PassLimit(String text, String topic) {
         return lost == 0 ? ""
                 : " The store lost at least " + Units.count(lost, "write")
                         + " during faults, which these guarantees allow.";
-    }
-
-    private static String lostUnderHint(Judgement judgement) {
-        Object hint = judgement.run().get(Judge.LOST_UNDER_HINT);
-        return hint == null ? "" : " " + hint;
     }
 
     /** Returns a sentence, with a space before it, that names the weaker guarantees; empty if there are none. */

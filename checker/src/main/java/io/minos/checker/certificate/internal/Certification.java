@@ -53,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Certification {
     public static final String NAME = "certificate";
+    /** The fact with the number of allowed steps of each kind, if the certificate has any. */
+    public static final String STEPS = "steps";
 
     private static final String GUARANTEE = "One order of all operations explains every response.";
     private static final String GAVE_UP = "the search for one order that explains all responses gave up";
@@ -278,7 +280,7 @@ public final class Certification {
         ruling.fact("notCovered", new TreeMap<>(proof.notCovered()));
         var deviations = new TreeMap<String, Long>();
         proof.deviations().forEach((deviation, count) -> deviations.put(deviation.toString(), count));
-        if (!deviations.isEmpty()) ruling.fact("steps", deviations);
+        if (!deviations.isEmpty()) ruling.fact(STEPS, deviations);
         ruling.proved();
         CheckResult result = ruling.result(proof.describe(KINDS_SHOWN_MAX));
         return result.proved() ? result.resting(CheckResult.Basis.PROVED) : result;

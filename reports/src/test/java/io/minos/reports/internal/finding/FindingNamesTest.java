@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Verdict;
@@ -197,10 +198,11 @@ class FindingNamesTest {
     }
 
     @Test
-    void a_loss_that_only_latency_excuses_suggests_the_entry_that_forbids_it() throws IOException {
+    void a_loss_that_no_crash_excuses_is_unknown_until_the_guarantees_name_its_fault() throws IOException {
         for (Judgement run : List.of(lossUnder("", "latency"), lossUnder("", "latency", "kill"))) {
-            assertThat(limits(run)).contains("lost under latency, which ends no process",
-                    "add \"lostUnder: [kill, power-cut]\"");
+            assertThat(run.checksWithLostWrites()).extracting(CheckResult::verdict).doesNotContain(Verdict.VALID);
+            assertThat(run.checks()).extracting(CheckResult::reason).anyMatch(reason ->
+                    reason.contains("latency, which ends no process") && reason.contains("[kill, power-cut]"));
         }
         assertThat(lossUnder(",'lostUnder':['kill','power-cut']", "latency").verdict()).isEqualTo(Verdict.INVALID);
         for (Judgement run : List.of(lossUnder("", "kill", "latency"),

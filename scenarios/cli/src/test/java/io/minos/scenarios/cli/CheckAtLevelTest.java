@@ -46,6 +46,19 @@ class CheckAtLevelTest {
             {"index":5,"time":5,"process":"2","type":"invoke","f":"list-txn","value":{"ops":[{"key":"x"},{"key":"y"}]}}
             {"index":6,"time":6,"process":"2","type":"ok","f":"list-txn","value":{"ops":[{"key":"x"},{"key":"y"}],"lists":[{"elements":["2"]},{"elements":["1"]}]}}
             """;
+    private static final String DIRTY_READ = """
+            {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
+            {"index":1,"time":1,"process":"0","type":"invoke","f":"txn","value":{"ops":[["w","x","1"]]}}
+            {"index":2,"time":2,"process":"0","type":"ok","f":"txn","value":{"ops":[["w","x","1"]]}}
+            {"index":3,"time":3,"process":"0","type":"invoke","f":"txn","value":{"ops":[["w","x","2"]]}}
+            {"index":4,"time":4,"process":"1","type":"invoke","f":"txn","value":{"ops":[["r","x",null]]}}
+            {"index":5,"time":5,"process":"1","type":"ok","f":"txn","value":{"ops":[["r","x","2"]]}}
+            {"index":6,"time":6,"process":"0","type":"fail","f":"txn","value":{"ops":[["w","x","2"]]}}
+            {"index":7,"time":30000000000,"process":"1","type":"invoke","f":"txn","value":{"ops":[["r","x",null]]}}
+            {"index":8,"time":30000000001,"process":"1","type":"ok","f":"txn","value":{"ops":[["r","x","1"]]}}
+            {"index":9,"time":30000000002,"process":"2","type":"invoke","f":"txn","value":{"ops":[["r","x",null]]}}
+            {"index":10,"time":30000000003,"process":"2","type":"ok","f":"txn","value":{"ops":[["r","x","1"]]}}
+            """;
     private static final String EDN = """
             {:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
             {:process 1 :type :invoke :f :txn :value [[:r :y nil] [:append :x 2]]}
@@ -65,6 +78,7 @@ class CheckAtLevelTest {
         Files.writeString(Files.createDirectory(directory.resolve("run")).resolve("history.jsonl"), RUN);
         Files.writeString(directory.resolve("stale.jsonl"), STALE_READ);
         Files.writeString(directory.resolve("lists.jsonl"), LISTS);
+        Files.writeString(directory.resolve("dirty.jsonl"), DIRTY_READ);
         Files.writeString(directory.resolve("skew.edn"), EDN);
     }
 
@@ -91,6 +105,11 @@ class CheckAtLevelTest {
             check @stale.jsonl                                        | 1   | linearizable-register
             check @stale.jsonl --reads sequential --settle 1m         | 0   | reads are sequential
             check @stale.jsonl --reads sequential --durable false     | 0   | acknowledged writes may be lost
+            check @stale.jsonl --reads sequential --durable false --lost-under kill,pause | 0 | lost under kill, pause
+            check @stale.jsonl --durable false --lost-under kil       | 254 | takes kinds or traits of faults
+            check @stale.jsonl --lost-under kill                      | 254 | needs --durable false
+            check @dirty.jsonl --reads eventual                       | 2   | state promises.isolation
+            check @dirty.jsonl --reads eventual -c read-uncommitted   | 0   | allows the observed G1a
             check @stale.jsonl --reads fresh                          | 254 | allowed are linearizable, sequential
             check @stale.jsonl --consistency-model serializable       | 254 | the history has none
             check @stale.jsonl --model register --reads eventual      | 254 | without --model

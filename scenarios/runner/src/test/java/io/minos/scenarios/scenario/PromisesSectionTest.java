@@ -55,6 +55,17 @@ class PromisesSectionTest {
                 .isInstanceOf(ScenarioException.class).hasMessageContaining(complaint);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {reads: eventual}                              | true
+            {reads: eventual, isolation: read-uncommitted} | false
+            {reads: sequential}                            | false
+            """)
+    void only_the_weakest_reads_leave_the_isolation_level_open(String promises, boolean isOpen) {
+        assertThat(ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises).promises().isolationUnstated())
+                .isEqualTo(isOpen);
+    }
+
     @Test
     void a_scenario_takes_the_promises_of_the_file_that_describes_its_target(@TempDir Path directory)
             throws IOException {

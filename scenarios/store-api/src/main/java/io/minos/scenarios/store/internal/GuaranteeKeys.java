@@ -32,7 +32,7 @@ public final class GuaranteeKeys {
             Types.choice(List.of(ConsistencyModel.values()), ConsistencyModel::toString)
                     .described("[isolation level](guarantees.md#isolation-levels)", Map.of()),
             "Transactions have this isolation level.").byDefault("[follows `reads`](guarantees.md#reads)")
-            .from(Guarantees::isolation);
+            .fromOptional(all -> all.isolationUnstated() ? Optional.empty() : Optional.of(all.isolation()));
     private static final Key<Boolean> DURABLE = SECTION.key("durable", Types.BOOLEAN,
             "If true, acknowledged writes survive every fault. If false, a fault"
             + " [may undo recent writes](guarantees.md#writes-that-are-not-durable).")
@@ -42,8 +42,8 @@ public final class GuaranteeKeys {
                     .map(KindNames::resolve, kinds -> kinds).described("list of [fault kinds](faults.md#kinds)"
                             + " and [traits](history.md#events-of-the-nemesis)", Map.of()),
             "With `durable: false`, only these faults may lose writes. A trait stands for every kind that always has"
-            + " it, and a minus before a kind, as in `-latency`, takes that kind out again.").orElse(List.of(), "all")
-            .from(Guarantees::lostUnder);
+            + " it, and a minus before a kind, as in `-latency`, takes that kind out again.")
+            .orElse(List.of(), "[crashes](guarantees.md#writes-that-are-not-durable)").from(Guarantees::lostUnder);
     private static final Key<List<String>> FAULTS = SECTION.key("faults", FAULT_KINDS,
             "The guarantees hold only under these faults. Give either this key or `except`.").byDefault("all")
             .fromOptional(all -> Optional.of(all.faults()).filter(some -> !some.except()).map(Coverage::kinds));
@@ -68,6 +68,6 @@ public final class GuaranteeKeys {
         Reads reads = stated.get(READS);
         return new Guarantees(reads, stated.find(ISOLATION).orElse(reads.defaultIsolation()), stated.get(DURABLE),
                 new Coverage(stated.get(stated.has(FAULTS) ? FAULTS : EXCEPT), !stated.has(FAULTS)), settle, true,
-                detects, replicas, stated.get(LOST_UNDER), survives);
+                detects, replicas, stated.get(LOST_UNDER), survives, !stated.has(ISOLATION));
     }
 }

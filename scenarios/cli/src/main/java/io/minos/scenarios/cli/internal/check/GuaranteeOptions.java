@@ -16,6 +16,7 @@ import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.internal.KindNames;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +45,11 @@ public final class GuaranteeOptions {
                     + "run).")
     private @Nullable Boolean durable;
 
+    @Option(names = "--lost-under", split = ",", paramLabel = "KIND",
+            description = "With writes that are not durable: the kinds or traits of the faults that may lose them "
+                    + "(default: those of the run).")
+    private @Nullable List<String> lostUnder;
+
     @Option(names = "--settle", paramLabel = "TIME",
             description = "For a run of Minos: how long the store may take to catch up (default: that of the run).")
     private @Nullable String settle;
@@ -58,14 +64,14 @@ public final class GuaranteeOptions {
     }
 
     private boolean hasMoreThanLevels() {
-        return reads != null || durable != null || settle != null;
+        return reads != null || durable != null || lostUnder != null || settle != null;
     }
 
     /** A model has no notion of faults or of reads outside transactions. */
     void refuseMoreThanLevels() {
         if (hasMoreThanLevels()) {
-            throw new ScenarioException("--reads, --durable and --settle apply only to a run of Minos's own "
-                    + "workloads that is checked without --model");
+            throw new ScenarioException("--reads, --durable, --lost-under and --settle apply only to a run of "
+                    + "Minos's own workloads that is checked without --model");
         }
     }
 
@@ -89,10 +95,23 @@ public final class GuaranteeOptions {
         ConsistencyModel isolation = consistency != null ? strongest(levels())
                 : stated.isolation() == stated.reads().defaultIsolation() ? wanted.defaultIsolation()
                 : stated.isolation();
-        new Guarantees(wanted, isolation, Objects.requireNonNullElse(durable, stated.durable()), stated.faults(),
+        boolean isUnstated = consistency == null && (stated.isolationUnstated() || isolation != stated.isolation());
+        boolean isDurable = Objects.requireNonNullElse(durable, stated.durable());
+        new Guarantees(wanted, isolation, isDurable, stated.faults(),
                 settle == null ? stated.settle() : Overrides.durationOrZero(settle), true, List.of(), stated.replicas(),
-                durable == null ? stated.lostUnder() : List.of()).writeTo(run);
+                losingKinds(stated, isDurable), List.of(), isUnstated).writeTo(run);
         if (!isolation.forbids(Phenomenon.LOST_UPDATE)) skipGuardedUpdates(history, run);
+    }
+
+    private List<String> losingKinds(Guarantees stated, boolean isDurable) {
+        if (lostUnder == null) return isDurable ? List.of() : stated.lostUnder();
+        if (isDurable) throw new ScenarioException("--lost-under needs --durable false");
+        List<String> kinds = KindNames.resolve(lostUnder);
+        if (kinds.isEmpty() || !KindNames.words().containsAll(lostUnder)) {
+            throw new ScenarioException("--lost-under takes kinds or traits of faults, such as kill or cuts-links (got "
+                    + String.join(",", lostUnder) + ")");
+        }
+        return kinds;
     }
 
     /**
