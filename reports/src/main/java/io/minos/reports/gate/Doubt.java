@@ -2,6 +2,8 @@ package io.minos.reports.gate;
 
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.gate.Policy.Waiver;
@@ -49,6 +51,9 @@ public enum Doubt {
     UNPROVED_RECOVERY("members were not shown to have recovered",
             "In %s, it was not shown that all members caught up after the faults. The check recovery says why."),
     SKIPPED_FAULTS("faults were skipped", "The cluster cannot have some faults of %s, so they were skipped."),
+    WEAKENED_SCENARIO("a scenario was not played in full", "Less than the scenario asks for was played in %s."),
+    UNSUPPORTED_REQUESTS("the store does not support a request",
+            "The store refused a request of its workloads as not supported in %s, so that request was not tested."),
     UNLISTED_CHECKS("checks were turned off", "The scenario of %s does not list all checks that apply."),
     UNFINISHED_SEARCH("a check confirmed only the sums",
             "In %s, a check could not finish its search for a legal order, and confirmed only that the sums are "
@@ -58,6 +63,7 @@ public enum Doubt {
             "The performance baseline has runs of the candidate itself, beside its %s.");
 
     static final String RULE = "doubt";
+    private static final String NOT_SUPPORTED = "not-supported";
     private static final Duration OLD = Duration.ofDays(30);
 
     private final String gist;
@@ -100,7 +106,7 @@ public enum Doubt {
     List<Place> places(Grounds grounds) {
         List<WeighedRun> counted = grounds.runs().counted();
         Function<WeighedRun, Optional<String>> raises = raisedBy(grounds);
-        boolean skipsDrawn = this == DEPARTED_FROM_PLAN || this == SKIPPED_FAULTS
+        boolean skipsDrawn = this == DEPARTED_FROM_PLAN || this == SKIPPED_FAULTS || this == WEAKENED_SCENARIO
                 || ((this == WEAKER_GUARANTEES || this == LOST_WRITES) && counted.stream().filter(HuntDemand::isDrawn)
                         .anyMatch(run -> this == LOST_WRITES ? run.run().fact(Judge.WEAKER_PROMISES).isEmpty()
                                 : undocumentedWeaknesses(run).isEmpty()));
@@ -133,6 +139,10 @@ public enum Doubt {
             case UNPROVED_RECOVERY -> by(run -> PlanAccount.in(run.run().judgement().run())
                     .map(account -> String.join(", ", account.unshownNodes())).orElse(""));
             case SKIPPED_FAULTS -> by(run -> run.provenance().skippedFaults());
+            case WEAKENED_SCENARIO -> by(run -> Stream.of(Provenance.LOWERED, Provenance.LEFT_OUT)
+                    .filter(fact -> fact.equals(Provenance.LOWERED) || !grounds.isOfMinos(run)).map(run.run()::fact)
+                    .filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
+            case UNSUPPORTED_REQUESTS -> by(Doubt::unsupportedRequests);
             case UNLISTED_CHECKS -> by(run -> grounds.isOfMinos(run) ? "" : String.join(", ", run.unlistedChecks()));
             case UNFINISHED_SEARCH -> by(run -> String.join(", ", run.checksByBoundsOnly()));
             case WEAK_REGRESSION -> {
@@ -151,6 +161,12 @@ public enum Doubt {
         List<String> documented = List.of(run.run().fact(Provenance.DOCUMENTED_WEAKNESSES).split("; ", -1));
         return Stream.of(run.run().fact(Judge.WEAKER_PROMISES).split("; ", -1))
                 .filter(weakness -> !documented.contains(weakness)).collect(Collectors.joining("; "));
+    }
+
+    private static String unsupportedRequests(WeighedRun run) {
+        Judgement judgement = run.run().judgement();
+        return !judgement.counts().byError().containsKey(NOT_SUPPORTED) ? "" : judgement.performance().stream()
+                .filter(kind -> kind.ok() == 0).map(Performance::f).collect(Collectors.joining(", "));
     }
 
     private static Function<WeighedRun, Optional<String>> where(Predicate<WeighedRun> applies) {

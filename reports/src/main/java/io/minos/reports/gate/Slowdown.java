@@ -10,27 +10,41 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Compares the speed of a store with that of its earlier runs: each kind of operation by itself, in the same scenario. */
 record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> before, Map<String, List<Performance>> now) {
     /** Successes on both sides; of fewer, the p99 is the chance of one operation. */
     private static final long ENOUGH = 100;
+    /** An operation that has become slow succeeds less often, and must be compared all the same. */
+    private static final long FEWEST = 20;
 
     /** @param what {@code write in default on etcd} */
     private record Change(String what, double before, double now, double worseBy) {}
 
     static List<Finding> of(Policy.Performance allowed, List<RecordedRun> before, List<RecordedRun> now) {
-        return new Slowdown(allowed, byKind(before), byKind(now)).findings();
+        Set<String> played = now.stream().map(Slowdown::scenario).collect(Collectors.toSet());
+        Map<String, List<Performance>> earlier = byKind(
+                before.stream().filter(run -> played.contains(scenario(run))).toList(), kind -> ENOUGH);
+        return new Slowdown(allowed, earlier, byKind(now, kind -> earlier.containsKey(kind) ? FEWEST : ENOUGH))
+                .findings();
     }
 
-    private static Map<String, List<Performance>> byKind(List<RecordedRun> runs) {
+    private static String scenario(RecordedRun run) {
+        return run.scenario() + " on " + run.fact("target");
+    }
+
+    private static Map<String, List<Performance>> byKind(List<RecordedRun> runs, ToLongFunction<String> successesMin) {
         Map<String, List<Performance>> kinds = new LinkedHashMap<>();
         for (RecordedRun run : runs) {
             for (Performance each : run.judgement().performance()) {
-                kinds.computeIfAbsent(each.f() + " in " + run.scenario() + " on " + run.fact("target"), first -> new ArrayList<>()).add(each);
+                kinds.computeIfAbsent(each.f() + " in " + scenario(run), first -> new ArrayList<>()).add(each);
             }
         }
-        kinds.values().removeIf(figures -> figures.stream().mapToLong(Performance::ok).sum() < ENOUGH);
+        kinds.entrySet().removeIf(kind ->
+                kind.getValue().stream().mapToLong(Performance::ok).sum() < successesMin.applyAsLong(kind.getKey()));
         return kinds;
     }
 
@@ -40,6 +54,11 @@ record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> befor
         if (now.isEmpty() || !alone.isEmpty()) {
             findings.add(new Finding("performance", "", Verdict.UNKNOWN, now.isEmpty() ? "No kind of operation succeeded " + ENOUGH + " times: nothing can be compared."
                     : "The baseline " + allowed.baseline() + " has too little to compare with of " + String.join(", ", alone) + "."));
+        }
+        List<String> rare = before.keySet().stream().filter(kind -> !now.containsKey(kind)).toList();
+        if (!rare.isEmpty()) {
+            findings.add(new Finding("performance", "", Verdict.UNKNOWN, "The candidate has fewer than " + FEWEST
+                    + " successes of " + String.join(", ", rare) + ", which is too little to compare."));
         }
         allowed.budget().forEach((speed, budget) -> findings.addAll(findings(speed, budget)));
         return findings;

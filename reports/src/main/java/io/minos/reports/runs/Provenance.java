@@ -43,6 +43,10 @@ public record Provenance(Map<String, Object> facts) {
     public static final String REPEAT_RATE = "repeatRate";
     /** See {@link #skippedFaults}. */
     public static final String SKIPPED_FAULTS = "faultsLeftOut";
+    /** Clauses on the workloads and other parts that the scenario requires and the run lacks, apart from faults. */
+    public static final String LEFT_OUT = "partsLeftOut";
+    /** Clauses on how the run has a lower rate or fewer clients than its scenario, or stand-ins for its commands. */
+    public static final String LOWERED = "lowered";
     /** See {@link #skipReasons}. */
     public static final String SKIP_REASONS = "skipReasons";
 

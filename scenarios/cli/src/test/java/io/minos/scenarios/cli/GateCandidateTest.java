@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.FileFormat;
@@ -15,7 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A gate decides about one candidate, from that candidate's own runs. */
 class GateCandidateTest extends GateFixture {
@@ -148,6 +152,46 @@ class GateCandidateTest extends GateFixture {
 
         assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("A changed scenario had this name in 3 runs");
+    }
+
+    @Test
+    void a_lower_rate_is_a_doubt_for_any_scenario() {
+        run("kills", 1).with("lowered", "the rate is 8 instead of 80").in("runs/a");
+
+        assertShipsOnlyWith("weakened-scenario", "scenarios: [kills]", "the rate is 8 instead of 80");
+    }
+
+    @Test
+    void a_workload_that_was_left_out_is_a_doubt_only_for_a_scenario_of_the_users() {
+        run("kills", 1).with("partsLeftOut", "the workload watch needs watch").in("runs/a");
+        assertThat(gate("faults: 1", "runs")).isEqualTo(SHIP);
+
+        run("kills", 2).with("scenario", "mine").with("scenarioSha256", "ab".repeat(32))
+                .with("partsLeftOut", "the workload watch needs watch").in("runs/b");
+        assertShipsOnlyWith("weakened-scenario", "faults: 1", "the workload watch needs watch");
+    }
+
+    @Test
+    void a_request_that_the_store_no_longer_supports_is_a_doubt() {
+        run("kills", 1).measuring(Map.of("not-supported", 1L), operations("write", 200, 1000), operations("cas", 0, 0))
+                .in("runs/a");
+
+        assertShipsOnlyWith("unsupported-requests", "faults: 1", "(cas)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"85, 1000, 0", "85, 400000, 1", "5, 400000, 2"})
+    void an_operation_that_has_become_rare_is_still_compared(long successes, long nanos, int decision) {
+        Performance reads = operations("read", 200, 1000);
+        run("kills", 1).of("3.6.16", REBUILD).measuring(Map.of(), reads, operations("write", 200, 1000)).in("old/a");
+        run("kills", 1).measuring(Map.of(), reads, operations("write", successes, nanos)).in("runs/a");
+
+        assertThat(gate("performance: {baseline: '" + directory.resolve("old") + "', p50: 100%}", "runs"))
+                .as(printed).isEqualTo(decision);
+    }
+
+    private static Performance operations(String f, long successes, long nanos) {
+        return new Performance(f, 200, successes, 200 - successes, 0, 50, nanos, nanos, nanos);
     }
 
     @Test

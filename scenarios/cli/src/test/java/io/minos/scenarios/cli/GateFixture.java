@@ -75,6 +75,8 @@ abstract class GateFixture {
         private List<SkippedCheck> skipped = List.of();
         private Map<String, Object> checkFacts = Map.of();
         private final List<CheckResult> furtherChecks = new ArrayList<>();
+        private Map<String, Long> errors = Map.of();
+        private List<Performance> performance = List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000));
         private long operations = 1000;
         private long outageSeconds = 2;
 
@@ -86,6 +88,12 @@ abstract class GateFixture {
                     "durationMillis", scenario.duration().toMillis(),
                     "target", "etcd", "targetVersion", "3.6.17", "targetSha256", BUILD,
                     "targetSettings", Map.of("values", Map.of())));
+        }
+
+        FakeRun measuring(Map<String, Long> byError, Performance... kinds) {
+            errors = byError;
+            performance = List.of(kinds);
+            return this;
         }
 
         FakeRun with(String fact, Object value) {
@@ -166,8 +174,8 @@ abstract class GateFixture {
             }
             var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", all, checks,
                     faults, new Availability(outages, List.of(), List.of()),
-                    new Counts(operations, operations, 0, 0, Map.of()),
-                    List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, skipped,
+                    new Counts(operations, operations, 0, 0, errors),
+                    performance, experiment, skipped,
                     coverage);
             write(place.resolve("result.json"), JudgementFile.toJson(judgement));
             try {

@@ -1,10 +1,14 @@
 package io.minos.scenarios.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.canary.Canary;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +28,8 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
         this(what, remedy, true);
     }
 
-    /** Lists those of a plan. Optional faults are not required, nor is a workload that the scenario itself rules out. */
-    public static List<LeftOut> of(Plan plan) {
+    /** A workload that the scenario's own guarantees rule out is not required. */
+    private static List<LeftOut> butFaults(Plan plan) {
         Scenario asked = plan.asked();
         Scenario played = plan.scenario();
         List<LeftOut> parts = new ArrayList<>();
@@ -34,8 +38,6 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
                 parts.add(new LeftOut("the workload " + kind + " " + reason, "remove it"));
             }
         });
-        required(asked).map(FaultSpec::kind).distinct().filter(kind -> plan.skippedFaults().containsKey(kind.text()))
-                .forEach(kind -> parts.add(fault(kind, plan)));
         if (plan.retargeted() && played.cluster().nodes() > 1
                 && required(asked).anyMatch(fault -> fault.target().needsLeader())) {
             parts.add(new LeftOut("a fault aims at the leader or a follower, and the store names no leader",
@@ -63,9 +65,38 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
      *     cluster cannot have, as a run of a built-in scenario may.
      */
     public static void refuse(Plan plan, boolean isBorrowed) {
-        of(plan).stream().filter(part -> !(isBorrowed && part.isExcusable)).findFirst().ifPresent(part -> {
-            throw new ScenarioException(plan.asked().name() + ": " + part.what + "; " + part.remedy);
-        });
+        Stream<LeftOut> faults = required(plan.asked()).map(FaultSpec::kind)
+                .filter(kind -> plan.skippedFaults().containsKey(kind.text())).map(kind -> fault(kind, plan));
+        Stream.concat(faults, butFaults(plan).stream()).filter(part -> !(isBorrowed && part.isExcusable)).findFirst()
+                .ifPresent(part -> {
+                    throw new ScenarioException(plan.asked().name() + ": " + part.what + "; " + part.remedy);
+                });
+    }
+
+    /** Tells a gate in which ways the run plays less than the scenario as it is written. The plan names its faults. */
+    public static void describe(Plan plan, Scenario written, ObjectNode facts) {
+        Scenario asked = plan.asked();
+        Stream<String> replaced = written.workloads().stream().map(Workload::kind).distinct()
+                .filter(kind -> asked.workloads().stream().noneMatch(other -> other.kind().equals(kind)))
+                .map(kind -> "an option has removed the workload " + kind);
+        put(facts, Provenance.LEFT_OUT, Stream.concat(replaced, butFaults(plan).stream().map(LeftOut::what)).toList());
+        List<String> lowered = new ArrayList<>();
+        if (asked.rate() < written.rate()) {
+            lowered.add("the rate is " + Rate.text(asked.rate()) + " instead of " + Rate.text(written.rate()));
+        }
+        if (asked.concurrency() < written.concurrency()) {
+            lowered.add("the concurrency is " + asked.concurrency() + " instead of " + written.concurrency());
+        }
+        if (commands(asked) < commands(written)) lowered.add("a rehearsal has replaced a command");
+        put(facts, Provenance.LOWERED, lowered);
+    }
+
+    private static long commands(Scenario scenario) {
+        return scenario.faults().stream().filter(fault -> fault.kind() == FaultKind.COMMAND).count();
+    }
+
+    private static void put(ObjectNode facts, String name, List<String> clauses) {
+        if (!clauses.isEmpty()) facts.put(name, String.join("; ", clauses));
     }
 
     /** A run on an existing cluster that has no fault left is never VALID, so it may go on. */

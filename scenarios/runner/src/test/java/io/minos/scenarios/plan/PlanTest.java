@@ -158,6 +158,11 @@ class PlanTest {
         assertThat(plan.scenario().faultKinds()).containsExactly(FaultKind.KILL);
         assertThat(plan.scenario().workloads()).extracting(Workload::kind).containsExactly("register");
         assertThat(facts.path("faultsLeftOut").asText()).isEqualTo("compact");
+        LeftOut.describe(plan, plan.asked(), facts);
+        assertThat(facts.path("partsLeftOut").asText()).startsWith("the workload watch needs watch");
+        assertThat(facts.has("lowered")).isFalse();
+        LeftOut.describe(plan, ScenarioFile.parse("f.yaml", "{name: f, workloads: [{kind: set}], rate: max}"), facts);
+        assertThat(facts.path("lowered").asText()).endsWith("instead of max");
         assertThat(facts.path(Caveats.PLAN).asText()).isEqualTo(
                 "Skipped workloads: watch (needs watch, which the store does not support)."
                 + " Skipped faults: compact (needs etcd's maintenance API or an operator action, which the store does not have).");

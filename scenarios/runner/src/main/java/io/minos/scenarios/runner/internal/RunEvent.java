@@ -13,6 +13,7 @@ import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.plan.BuildSettings;
+import io.minos.scenarios.plan.LeftOut;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.TimedLoad;
@@ -48,6 +49,7 @@ public final class RunEvent {
         facts.put("java", Runtime.version().toString());
         loads.describe(facts);
         plan.describeIn(facts);
+        LeftOut.describe(plan, options.written(), facts);
         system.capability(Shapes.class).ifPresent(accepted -> RunShapes.describe(scenario, accepted, facts));
         facts.set("rate", Rate.json(scenario.rate()));
         facts.put("concurrency", scenario.concurrency());
