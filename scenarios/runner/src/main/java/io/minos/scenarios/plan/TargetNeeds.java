@@ -29,7 +29,7 @@ final class TargetNeeds {
     void require(Scenario scenario) {
         scenario.faults().forEach(fault -> require(scenario.name(), fault, fault.optional() || fault.isOfStorm()));
         for (Episode episode : scenario.episodes()) {
-            episode.node().named().forEach(node -> requireBackend(scenario.name(), node));
+            episode.node().named().forEach(node -> requireNode(scenario.name(), node));
             if (!episode.optional() && episode.node().choices().anyMatch(this::isMissingFollower)) {
                 throw new ScenarioException(scenario.name() + ": an episode is aimed at a follower, and one node has"
                         + " none; add nodes, or aim it at the leader");
@@ -50,7 +50,7 @@ final class TargetNeeds {
 
     /** @param mayMiss whether only a wrong name is a mistake, because the fault is written for clusters of any shape */
     private void require(String name, FaultSpec fault, boolean mayMiss) {
-        Stream.concat(fault.target().named(), fault.namedNodes().stream()).forEach(node -> requireBackend(name, node));
+        Stream.concat(fault.target().named(), fault.namedNodes().stream()).forEach(node -> requireNode(name, node));
         if (fault.namesItsNodes()) {
             return;
         }
@@ -67,11 +67,13 @@ final class TargetNeeds {
         }
     }
 
-    private void requireBackend(String name, String node) {
+    private void requireNode(String name, String node) {
         if (Backends.includes(node) && !backends.contains(node)) {
             throw new ScenarioException(name + ": a fault names " + node + ", and the cluster has "
                     + (backends.isEmpty() ? "no backends; its nodes are n1, n2 and so on"
                             : "the backends " + String.join(", ", backends)));
+        } else if (!names.contains(node) && names.size() == 1) { // The plan has shrunk a store that forms no cluster.
+            throw new ScenarioException(name + ": a fault names " + node + ", and this store runs only on n1");
         }
     }
 

@@ -3,8 +3,10 @@ package io.minos.scenarios.plan;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +36,15 @@ final class TargetNeedsTest {
     void a_fault_that_cannot_reach_its_target_is_refused(int nodes, int backends, String yaml, String why) {
         assertThatThrownBy(() -> require(nodes, backends, yaml)).isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    void a_store_that_forms_no_cluster_has_none_of_the_other_nodes_of_its_scenario() {
+        Scenario ofThree = ScenarioFile.parse("f.yaml",
+                "name: s\nworkloads: [{kind: register}]\nfaults: [{kind: kill, target: n2}]");
+
+        assertThatThrownBy(() -> new TargetNeeds(1, 0, false).require(ofThree))
+                .hasMessage("s: a fault names n2, and this store runs only on n1");
     }
 
     @ParameterizedTest
