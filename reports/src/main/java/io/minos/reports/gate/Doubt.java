@@ -10,7 +10,6 @@ import io.minos.reports.gate.Policy.Waiver;
 import io.minos.reports.internal.PlanText;
 import io.minos.reports.internal.RunBacking;
 import io.minos.reports.plot.Units;
-import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,12 +88,7 @@ public enum Doubt {
     }
 
     /** What the doubts about one candidate are found from. */
-    record Grounds(CandidateRuns runs, Policy policy, Evidence evidence, List<CandidatePattern> picks, Instant now) {
-        private boolean isPinned() {
-            return Stream.concat(picks.stream(), policy.targets().keySet().stream().map(CandidatePattern::parse))
-                    .anyMatch(pattern -> pattern.hasDigest() && pattern.matches(runs.candidate()));
-        }
-
+    record Grounds(CandidateRuns runs, Policy policy, Evidence evidence, Instant now) {
         /** Returns whether Minos has chosen the run's scenario, and not a user. */
         private boolean isOfMinos(WeighedRun run) {
             return HuntDemand.isDrawn(run) || run.provenance().isSimulated() || evidence.builtIn().values().stream()
@@ -120,8 +114,7 @@ public enum Doubt {
     /** Returns a function that gives what a run shows of it, which may be an empty text. */
     private Function<WeighedRun, Optional<String>> raisedBy(Grounds grounds) {
         return switch (this) {
-            case UNCHECKED_BUILD -> where(run -> run.match().isUnchecked() && !grounds.isPinned()
-                    && run.backing() != RunBacking.IMPORTED);
+            case UNCHECKED_BUILD -> where(run -> run.match().isUnchecked() && run.backing() != RunBacking.IMPORTED);
             case EXISTING_CLUSTER -> by(run -> run.run().fact("attached"));
             case OLDER_MINOS -> where(run -> run.match().isOlder() && run.backing() != RunBacking.IMPORTED);
             case MISSING_HISTORY -> where(run -> run.backing() == RunBacking.RESULT_ALONE);

@@ -105,7 +105,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
                         .flatMap(runs -> runs.ownWithStates().stream())
                         .flatMap(run -> run.findings().stream()).toList(),
                 Stream.of(Doubt.values()).filter(doubt -> counting.stream().anyMatch(runs -> !doubt.places(
-                        new Doubt.Grounds(runs, policy, evidence, picks, Instant.EPOCH)).isEmpty())).toList());
+                        new Doubt.Grounds(runs, policy, evidence, Instant.EPOCH)).isEmpty())).toList());
     }
 
     /** Says which runs the draft does not rest on. A run that repeats a seed adds no demand anyway. */

@@ -45,7 +45,7 @@ public final class Gate {
         for (CandidateRuns candidate : candidates) {
             String target = several ? selection.candidates().getOrDefault(candidate.candidate(), "") : "";
             Demands.findings(policy, evidence, candidate, today).forEach(finding -> findings.add(finding.of(target)));
-            Doubt.findings(new Doubt.Grounds(candidate, policy, evidence, picks, now), today)
+            Doubt.findings(new Doubt.Grounds(candidate, policy, evidence, now), today)
                     .forEach(finding -> findings.add(finding.of(target)));
         }
         List<CandidateSummary> summaries = candidates.stream()

@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param objection sentences on why the run is of no candidate; empty if it is of one, or was not compared
  * @param mayBeOf the digests of the candidates that may have its bugs; nothing if it has recorded no files
- * @param isUnchecked whether files of its build are not here, so that they could not be hashed again
+ * @param isUnchecked whether files of its build are not here to be hashed again, and no digest names that build
  * @param isOlder whether an older Minos made it, which saw neither the files that nodes open nor their settings
  * @param otherSettings a sentence on why its settings keep it from counting; empty if they do not
  * @param wanted the descriptions of the settings with which its candidate ships

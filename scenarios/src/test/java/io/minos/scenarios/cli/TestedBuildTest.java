@@ -121,7 +121,7 @@ class TestedBuildTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             sh -c 'x=1; exec ./kv {port}'   | kv has changed
             sh -c 'perl k? {port}; exit'    | kv has changed
-            java -cp classes Kv {port}      | classes has changed
+            java -cp classes Kv {port}      | Kv.class has changed
             sh -c 'java -jar kv.jar {port}' | kv.jar has changed
             """)
     void the_gate_ships_the_tested_build_and_no_other(String start, String says) throws IOException {
@@ -150,7 +150,6 @@ class TestedBuildTest {
         write("job.log", printed);
         write("policy.yaml", "{faults: 0, maxAge: 1d}");
         assertThat(gate()).as(printed).isZero();
-        assertThat(printed).contains("recognizes this build by the files in " + directory);
 
         write("memory.pl", "system 'echo loses >mode'; 1");
 

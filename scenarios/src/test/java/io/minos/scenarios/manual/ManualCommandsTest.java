@@ -124,7 +124,12 @@ class ManualCommandsTest {
             "small.yaml", "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
             "baseline.yaml", "accepted: []\n",
             "bin/etcd", "a build",
-            "policy.yaml", "scenarios: [small]\n",
+            "policy.yaml", """
+                    scenarios: [small]
+                    waivers:
+                      - {doubt: older-minos, reason: the run is made up, owner: test, until: 2999-01-01}
+                      - {doubt: missing-history, reason: the run is made up, owner: test, until: 2999-01-01}
+                    """,
             "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\", "
                     + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\", "
                     + "\"targetSha256\": \"" + Sha256.ofText("a build") + "\"}, "

@@ -378,6 +378,20 @@ class GateOversightsTest extends GateFixture {
     }
 
     @Test
+    void a_candidate_is_unchecked_if_its_runs_have_used_only_the_system_of_another_machine() {
+        Path file = write(directory.resolve("mine.yaml"),
+                "{name: mine, cluster: {start: 'sh -c kv', adapter: sh}, workloads: [{kind: register}]}");
+        run("kills", 1).with("target", "mine")
+                .with(Provenance.SETTINGS, Map.of("values", Map.of("cluster.start", "sh -c kv")))
+                .with(Provenance.BUILD,
+                        Map.of("home", "/work", "machine", "other", "system", List.of("1@2 /usr/lib/kv")))
+                .in("runs/a");
+
+        assertThat(gate("{}", "runs", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(waiving("unchecked-build"), "runs", "--candidate=" + file)).as(printed).isEqualTo(SHIP);
+    }
+
+    @Test
     void a_violation_blocks_a_copy_of_its_build_although_the_original_has_changed() {
         run("kills", 1).verdict(Verdict.INVALID).in("runs/red");
         run("kills", 2).with(Provenance.BUILD, record(write(directory.resolve("copy/etcd"), BUILD))).in("runs/green");

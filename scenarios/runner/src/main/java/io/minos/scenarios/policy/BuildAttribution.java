@@ -80,6 +80,7 @@ public final class BuildAttribution {
     private final List<Contender> contenders = new ArrayList<>();
     private final Map<TestedBuild, Contender> owners = new HashMap<>();
     private final Function<String, Optional<Map<String, String>>> settingsOfTarget;
+    private final List<CandidatePattern> pins;
 
     /**
      * @param patterns the builds that the policy and the command line name, some of them with a digest
@@ -88,6 +89,7 @@ public final class BuildAttribution {
     public BuildAttribution(List<Given> given, List<CandidatePattern> patterns, List<RecordedRun> runs,
             Function<String, Optional<Map<String, String>>> settingsOfTarget) {
         this.settingsOfTarget = settingsOfTarget;
+        pins = patterns.stream().filter(CandidatePattern::hasDigest).toList();
         List<TestedBuild> all = runs.stream().map(Provenance::new).filter(BuildAttribution::isComparable)
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
                 .flatMap(run -> TestedBuild.of(run).stream()).toList();
@@ -110,7 +112,7 @@ public final class BuildAttribution {
             }
         }
         all.forEach(this::assign);
-        contenders.forEach(contender -> contender.digest = digest(contender, patterns));
+        contenders.forEach(contender -> contender.digest = digest(contender));
     }
 
     private static boolean isComparable(Provenance run) {
@@ -132,17 +134,20 @@ public final class BuildAttribution {
     }
 
     /** Returns the digest of its runs that is pinned, or else that of the newest. No two candidates share one. */
-    private String digest(Contender contender, List<CandidatePattern> patterns) {
+    private String digest(Contender contender) {
         List<Candidate> names = contender.runs.keySet().stream().map(TestedBuild::build).toList();
-        String digest = names.stream().filter(name -> patterns.stream().anyMatch(pin -> pin.hasDigest()
-                && pin.matches(name))).findFirst().or(() -> names.stream().findFirst()).map(Candidate::sha256)
-                .filter(sha256 -> !sha256.isEmpty()).orElse(contender.build.sha256());
+        String digest = names.stream().filter(this::isPinned).findFirst().or(() -> names.stream().findFirst())
+                .map(Candidate::sha256).filter(sha256 -> !sha256.isEmpty()).orElse(contender.build.sha256());
         for (Contender other : contenders) {
             if (other.digest.equals(digest) && other.build.store().equals(contender.build.store())) {
                 digest = Sha256.ofText(digest);
             }
         }
         return digest;
+    }
+
+    private boolean isPinned(Candidate build) {
+        return pins.stream().anyMatch(pin -> pin.matches(build));
     }
 
     /** Returns a pattern for each given candidate, which matches the runs that have tested it. */
@@ -190,9 +195,11 @@ public final class BuildAttribution {
         boolean isOlder = settings.isEmpty() || (!tested.hasFiles() && run.fact("images").isEmpty());
         Contender owner = owners.get(tested);
         if (owner == null) {
-            return new BuildMatch(objection(tested), mayBeOf, true, isOlder, "", List.of(), List.of());
+            return new BuildMatch(objection(tested), mayBeOf, !isPinned(tested.build()), isOlder, "", List.of(),
+                    List.of());
         }
-        boolean isUnchecked = owner.compare(tested).relation() == Relation.UNCHECKED;
+        boolean isUnchecked = owner.compare(tested).relation() == Relation.UNCHECKED
+                && !isPinned(new Candidate(tested.build().store(), tested.build().version(), owner.digest));
         if (settings.isEmpty()) {
             return new BuildMatch("", mayBeOf, isUnchecked, true, "", List.of(), List.of());
         }
