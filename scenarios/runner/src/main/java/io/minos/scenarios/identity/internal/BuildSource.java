@@ -72,7 +72,7 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
         List<Path> declared = program.files();
         Path home = (declared.isEmpty() ? location(program.getClass()) : declared.get(0)).toAbsolutePath()
                 .resolveSibling("");
-        List<String> command = isBuiltIn(program) && !declared.isEmpty() ? List.of() : command(program);
+        List<String> command = isBuiltIn(program) && !declared.isEmpty() ? List.of() : stableCommand(program);
         int classPath = JavaClassPath.indexIn(command);
         List<String> others = IntStream.range(0, command.size()).filter(i -> i != classPath).mapToObj(command::get)
                 .toList();
@@ -96,6 +96,14 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
         return command.stream().map(word -> word.replaceFirst("^/\\S*/bin/java$", "java")
                         .replace(directory.toAbsolutePath().normalize() + "/", ""))
                 .map(word -> word.matches("\\S+") ? word : "'" + word + "'").collect(Collectors.joining(" "));
+    }
+
+    /** Masks the words that differ from one start to the next, such as a random id. */
+    private static List<String> stableCommand(StoreProgram program) {
+        List<String> first = command(program);
+        List<String> second = command(program);
+        return IntStream.range(0, first.size())
+                .mapToObj(i -> i < second.size() && first.get(i).equals(second.get(i)) ? first.get(i) : "***").toList();
     }
 
     /**

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
@@ -567,7 +568,7 @@ class BuildObserverTest {
 
         @Override
         public List<String> command(NodePlace node, Map<String, String> flags) {
-            return List.of(JAVA, "-Xmx" + heap, "-cp", classPath, "Kv", node.data().toString());
+            return List.of(JAVA, "-Xmx" + heap, "-cp", classPath, "Kv", node.data().toString(), "" + UUID.randomUUID());
         }
 
         @Override
@@ -585,7 +586,8 @@ class BuildObserverTest {
     void the_settings_of_a_java_store_are_its_command_and_variables_without_the_paths_of_this_machine() {
         BuildSource source = BuildSource.of(new JavaStore("1g", "always", home + "/lib/*"));
 
-        assertThat(source.settings()).containsExactly(Map.entry("cluster.start", "SYNC=always java -Xmx1g -cp Kv n1"));
+        assertThat(source.settings())
+                .containsExactly(Map.entry("cluster.start", "SYNC=always java -Xmx1g -cp Kv n1 ***"));
         assertThat(source.classPath()).containsExactly(home.resolve("lib/kv.jar"), home.resolve("classes"));
     }
 
