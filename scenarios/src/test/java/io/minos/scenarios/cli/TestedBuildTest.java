@@ -22,6 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 @Timeout(200)
 class TestedBuildTest {
+    private static final String POLICY = """
+            faults: 0
+            waivers: [{doubt: unsupported-requests, reason: it has no cas, owner: test, until: 2999-01-01}]
+            """;
     private static final int NOT_ENOUGH = 2;
     /** The node only listens, and writes into the file "mode" whether the adapter keeps or loses writes. */
     private static final String PERL_NODE = """
@@ -70,7 +74,7 @@ class TestedBuildTest {
     @BeforeEach
     void writeAdapterAndPolicy() throws IOException {
         write("adapter.pl", ADAPTER);
-        write("policy.yaml", "faults: 0");
+        write("policy.yaml", POLICY);
     }
 
     private Path write(String name, String text) throws IOException {
@@ -148,7 +152,7 @@ class TestedBuildTest {
         assertThat(minos("run /kv.yaml --out /runs/good")).as(printed).isZero();
         assertThat(minos("gate /policy.yaml /runs --candidate /kv.yaml --out /gate")).as(printed).isZero();
         write("job.log", printed);
-        write("policy.yaml", "{faults: 0, maxAge: 1d}");
+        write("policy.yaml", POLICY + "maxAge: 1d");
         assertThat(gate()).as(printed).isZero();
 
         write("memory.pl", "system 'echo loses >mode'; 1");

@@ -105,7 +105,8 @@ record RecordedBuild(Path home, String machine, String declaredSha256, List<Stri
                 : MachineFiles.real(path);
         for (Path above = plain.startsWith(home) ? plain : path; above != null; above = above.getParent()) {
             if (above.equals(home) || (!plain.startsWith(home) && MachineFiles.real(above).equals(home))) {
-                return (plain.startsWith(above) ? above : home).relativize(plain).toString();
+                String relative = (plain.startsWith(above) ? above : home).relativize(plain).toString();
+                return relative.isEmpty() ? "." : relative;
             }
         }
         return plain.toString();
