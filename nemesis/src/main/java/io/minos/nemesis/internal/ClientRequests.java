@@ -50,11 +50,17 @@ public final class ClientRequests {
         boolean blocks() {
             return invocation.said() instanceof Action action && action.effects().blocks();
         }
+
+        String kind() {
+            return invocation.f() + " " + invocation.node();
+        }
     }
 
     private final LongSupplier clock;
     private final Map<String, Request> openByProcess = new HashMap<>();
     private final List<Tally> counting = new ArrayList<>();
+    /** What the store itself takes at least, outside these faults, so that a slow store does not look delayed. */
+    private final Map<String, Long> fastestNanosByKind = new HashMap<>();
     private boolean isRecorded;
 
     /** @param clock returns nanoseconds */
@@ -72,6 +78,9 @@ public final class ClientRequests {
         Request ended = openByProcess.remove(event.process());
         if (ended != null) {
             counting.forEach(tally -> tally.add(ended, event.type()));
+            if (counting.isEmpty() && event.type() == Event.Type.OK) {
+                fastestNanosByKind.merge(ended.kind(), clock.getAsLong() - ended.sentNanos(), Math::min);
+            }
         }
     }
 
@@ -142,7 +151,8 @@ public final class ClientRequests {
             boolean beganBefore = request.sentNanos() - sinceNanos < 0;
             long waitedNanos = clock.getAsLong() - (beganBefore ? sinceNanos : request.sentNanos());
             boolean failed = outcome == Event.Type.FAIL || outcome == Event.Type.INFO;
-            if (waitedNanos >= (failed ? symptom.delayOfFailure() : symptom.delay()).toNanos()) {
+            if (waitedNanos >= (failed ? symptom.delayOfFailure().toNanos()
+                    : symptom.delay().toNanos() + fastestNanosByKind.getOrDefault(request.kind(), 0L))) {
                 return new Count(1, 0, outcome != Event.Type.OK && waitedNanos >= TIMED_OUT_NANOS ? 1 : 0);
             }
             return beganBefore || outcome == Event.Type.INVOKE ? Count.NONE : new Count(0, 1, 0);

@@ -26,6 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -165,7 +166,9 @@ final class ClientLinksTest {
             Eventually.await().until(() -> !isAnswered(proxied, fabric.clientProxy("n1"))
                     || kind == FaultKind.CLIENT_LATENCY);
             for (int i = 0; bypasses && i < 50; i++) {
-                isAnswered(history, server.address());
+                var write = new Action.Write("key", "value");
+                Stream.of(Event.Type.INVOKE, Event.Type.OK)
+                        .forEach(type -> history.record("0", "n1", type, write.f(), write, null, null));
             }
             nemesis.heal(fault);
 

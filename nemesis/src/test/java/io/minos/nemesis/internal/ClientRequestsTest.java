@@ -62,6 +62,16 @@ final class ClientRequestsTest {
         assertThat(tally.count().showsFault()).isEqualTo(shows);
     }
 
+    @ParameterizedTest
+    @CsvSource({"110, false", "160, true"})
+    void a_slow_store_is_late_only_if_it_takes_longer_than_before(long takesMillis, boolean shows) {
+        send(5, "n1", 100, OK);
+        ClientRequests.Tally tally = started(false);
+        send(20, "n1", takesMillis, OK);
+
+        assertThat(tally.count().showsFault()).isEqualTo(shows);
+    }
+
     @Test
     void a_request_that_was_open_at_the_cut_counts_only_its_wait_under_the_fault() {
         record("0", "n1", INVOKE);
