@@ -44,7 +44,12 @@ for other in "$prefix"*; do
 done
 mkdir "$prefix$$" 2>/dev/null || refuse "Minos may not create a cgroup in $parent"
 group=$prefix$$
-if [ -n "$controller" ]; then limit=$group/memory.limit_in_bytes none=-1; else limit=$group/memory.max none=max; fi
+if [ -n "$controller" ]; then
+  limit=$group/memory.limit_in_bytes none=-1
+  usage_file=$group/memory.usage_in_bytes peak_file=$group/memory.max_usage_in_bytes
+else
+  limit=$group/memory.max none=max usage_file=$group/memory.current peak_file=$group/memory.peak
+fi
 enter() {
   # With swap, the node would never run out of memory. A parent's setting could freeze it in place of a kill.
   if [ -n "$controller" ]; then
@@ -55,23 +60,28 @@ enter() {
   for pid in $pids; do echo "$pid" >"$group/cgroup.procs" || [ ! -e "/proc/$pid" ] || return 1; done
 } 2>/dev/null
 # Cgroup v2 kills if it cannot reclaim down to a new limit. Cgroup v1 refuses that limit, and kills only when a process
-# of the cgroup takes more.
+# of the cgroup takes more. The node gets ten readings to do that itself, so that the kill strikes at its allocation.
 enforce() {
   echo $((bytes + shmem)) >"$limit" && return
-  read -r usage <"$group/memory.usage_in_bytes" && echo "$usage" >"$limit"
-  [ "$anon" -le "$bytes" ] || sh -c 'echo $$ >"$0" && exec dd if=/dev/zero bs=1M count=1' "$group/cgroup.procs"
+  read -r taken <"$usage_file" && echo "$taken" >"$limit"
+  [ "$above" -lt 10 ] || sh -c 'echo $$ >"$0" && exec dd if=/dev/zero bs=1M count=1' "$group/cgroup.procs"
 }
 # The kernel would count files in a tmpfs, which it cannot reclaim as it does those on a disk, and would kill a node for
-# writing its log. So its limit is set only while the node's own memory is above ours, or while it has no such files.
+# writing its log. So its limit is set once the node's own memory has exceeded ours, or while it has no such files.
+# Memory that came and went between two readings shows in the cgroup's peak.
 follow() {
-  met=
+  met='' exceeded='' peak=0 usage=0 above=0
   while [ -d /proc/$$ ] && [ -d "$group" ]; do
-    anon=0 cache=0 shmem=0
+    anon=0 cache=0 shmem=0 last_peak=$peak last_usage=$usage
+    [ ! -f "$peak_file" ] || read -r peak <"$peak_file"
+    read -r usage <"$usage_file"
     while read -r name value; do
       case $name in rss | anon) anon=$value ;; cache | file) cache=$value ;; shmem) shmem=$value ;; esac
     done <"$group/memory.stat"
-    if [ "$anon" -gt "$bytes" ] ||
-      { [ "$shmem" = 0 ] && { [ -n "$met" ] || [ $((anon + cache)) -gt "$bytes" ]; }; }; then
+    passed=$((peak > last_peak ? peak - (usage > last_usage ? usage : last_usage) : 0))
+    [ $((anon + passed)) -le "$bytes" ] || exceeded=yes
+    above=$((anon > bytes ? above + 1 : 0))
+    if [ -n "$exceeded" ] || { [ "$shmem" = 0 ] && { [ -n "$met" ] || [ $((anon + cache)) -gt "$bytes" ]; }; }; then
       met=yes
       enforce
     elif [ -n "$met" ]; then

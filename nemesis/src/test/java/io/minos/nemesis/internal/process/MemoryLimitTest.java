@@ -142,8 +142,9 @@ final class MemoryLimitTest {
     @Test
     void a_node_lives_on_if_the_kernel_can_reclaim_its_page_cache(@TempDir(factory = InTarget.class) Path directory)
             throws IOException {
-        underLimit("until grep -qsx 4194304 " + LIMIT_FILES + "; do dd if=/dev/zero of='" + directory
-                + "/log' bs=256k count=40 oflag=dsync; done");
+        String write = "dd if=/dev/zero of='" + directory + "/log' bs=256k count=40 oflag=dsync";
+
+        underLimit("until grep -qsx 4194304 " + LIMIT_FILES + "; do " + write + "; done; " + write);
 
         assertProvedBy(EvidenceKind.MEMORY_RECLAIM);
         assertThat(shells).hasSize(1);
