@@ -26,8 +26,12 @@ class StoreNeutralityTest {
     private static final List<String> MODULES = List.of("checker", "nemesis", "scenarios/runner");
     private static final List<String> STORES =
             List.of("etcd", "reference", "zookeeper", "redis", "nats", "kine", "kine/postgres", "kubernetes");
-    /** The readers of older histories, and the vocabulary of {@code --model etcd}, which the list of models names. */
-    private static final Set<String> EXEMPT_CLASSES = Set.of("OlderHistories", "OlderProfiles", "EtcdWords");
+    /**
+     * The readers of older histories, the vocabulary of {@code --model etcd}, which the list of models names, and the
+     * flags in which common programs take a password, which any scenario's commands may have.
+     */
+    private static final Set<String> EXEMPT_CLASSES =
+            Set.of("OlderHistories", "OlderProfiles", "EtcdWords", "SecretPlaces");
     /** These were public in a release, so they cannot be renamed. */
     private static final Pattern RELEASED =
             Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore|KubernetesWorkload|EtcdWords\\.ETCD)\\b");

@@ -54,7 +54,8 @@ class JavaProgramTest {
         Cli.execute(new String[] {"gate", policy, directory.toString(), "--out", elsewhere + "/gate"}, to, to);
 
         assertThat(Path.of(policy)).content().contains("certificate");
-        assertThat(printed.toString()).doesNotContain("cannot be").contains("SHIP");
+        assertThat(printed.toString()).doesNotContain("cannot be").contains("certificate: It was tested in 1 run")
+                .containsOnlyOnce("MISSING").contains("weakened-scenario");
     }
 
     @Test

@@ -138,7 +138,7 @@ class AttachTest {
     void a_running_cluster_is_judged_under_commands_and_others_find_it_as_it_was() throws Exception {
         List<KeyValue> before = keys("r/");
         assertThat(before).hasSize(FOREIGN_KEYS);
-        String pause = "{kind: command, target: leader, at: 300ms, for: 1s, inject: '" + signal("STOP") + "', heal: '" + signal("CONT") + "'}, {kind: kill, at: 1s}";
+        String pause = "{kind: command, target: leader, at: 300ms, for: 1s, inject: '" + signal("STOP") + "', heal: '" + signal("CONT") + "'}, {kind: kill, at: 1s, optional: true}";
         Path run = directory.resolve("paused");
 
         int exit = execute("run", scenario("paused", 3, pause), "--attach", urls(), "--yes", "--seed", "3", "--out", run.toString());

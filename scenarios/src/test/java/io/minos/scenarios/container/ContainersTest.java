@@ -283,7 +283,7 @@ class ContainersTest {
 
         assertThat(engine.run(0, state)).isEqualTo(before);
         assertThat(directory.resolve("whole/nodes/n1.log")).content()
-                .contains("token ***, key ***, conf original", "kept 0", "Read-only", "the machine is out of reach");
+                .contains("token ********, key ********, conf original", "kept 0", "Read-only", "the machine is out of reach");
         assertThat(directory.resolve("whole/nodes/web.failed-start.out")).content().contains("panic");
         engine.run(1, "grep -r hush whole");
 

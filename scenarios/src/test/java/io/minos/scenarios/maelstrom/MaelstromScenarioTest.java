@@ -53,7 +53,7 @@ class MaelstromScenarioTest {
 
     @Test
     void a_program_that_saves_its_state_is_valid_under_kills_and_pauses_in_a_campaign() throws IOException {
-        counter("", KILL + ", {kind: pause, target: leader, at: 1s, for: 100ms}");
+        counter("", KILL + ", {kind: pause, target: random, at: 1s, for: 100ms}");
         Path suite = Files.writeString(directory.resolve("suite.yaml"), "scenarios: [counter.yaml]\nseeds: 7\n");
 
         assertThat(minos("campaign", suite, "--out", directory.resolve("all"))).as(out.toString()).isZero();

@@ -28,7 +28,6 @@ class OtherStoreTest {
     void a_store_that_is_nothing_like_etcd_is_judged_by_what_it_answers() throws Exception {
         Path scenario = Files.writeString(directory.resolve("toys.yaml"), """
                 name: toys
-                cluster: {target: toy, nodes: 3}
                 workloads: [{kind: register}, {kind: set, elementsPerSet: 50}, {kind: txn}, {kind: lease}, {kind: watch, streams: 2}]
                 duration: 4s
                 faults: [{kind: pause, target: n2, at: 1s, for: 1s}]
@@ -37,8 +36,9 @@ class OtherStoreTest {
         Files.writeString(services.resolve(StoreKind.class.getName()), ToyKind.class.getName());
         var out = new StringWriter();
 
-        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--classpath", directory.resolve("toys").toString(),
-                "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--target", "toy",
+                "--classpath", directory.resolve("toys").toString(), "--out", directory.resolve("run").toString()},
+                new PrintWriter(out), new PrintWriter(out));
 
         assertThat(out.toString()).contains("Skipped workloads: txn (needs txn, ", "; lease (needs ", "; watch (needs watch, ");
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));

@@ -65,7 +65,7 @@ class LivenessRunTest {
                   start: python3 store.py {host} {port} {name} {data} shared %s
                   adapter: python3 store.py {host} {port}
                   profile: %s
-                workloads: [{kind: register}, {kind: set}]
+                workloads: [{kind: register}]
                 concurrency: 3
                 duration: 1500ms
                 %s

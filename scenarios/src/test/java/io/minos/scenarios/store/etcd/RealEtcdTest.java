@@ -207,7 +207,7 @@ class RealEtcdTest {
                 .allSatisfy(fault -> assertThat(fault.evidence()).noneMatch(seen -> seen.startsWith("heal-failed")));
         assertThat(HistoryReader.read(run.resolve("history.jsonl")).notes()).filteredOn(note -> note.f().startsWith("fault-heal"))
                 .extracting(note -> note.f() + " " + note.value().path("id").asText())
-                .containsSubsequence("fault-healed f2", "fault-heal f1");
+                .containsSubsequence("fault-heal f2", "fault-heal f1", "fault-healed f2");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner.internal.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;
 
 import io.minos.checker.judge.JudgementFile;
@@ -184,6 +185,7 @@ class HoldTest {
 
         assertThat(JudgementFile.read(directory.resolve("run/result.json")).run())
                 .containsEntry("repeatRate", Map.of("failed", 3, "runs", 5))
-                .containsEntry("targetParameters", Map.of("a", "usual", "b", "other"));
+                .extractingByKey("targetSettings", MAP).extractingByKey("values", MAP)
+                .containsEntry("a", "usual").containsEntry("b", "other");
     }
 }
