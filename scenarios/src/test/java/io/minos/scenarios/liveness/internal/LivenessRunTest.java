@@ -83,8 +83,9 @@ class LivenessRunTest {
     void no_trial_pauses_more_nodes_than_the_blast_radius_allows(@TempDir Path directory) throws Exception {
         assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
 
-        assertThat(recovery("bounded", directory).reason()).endsWith("the blast radius allows no pause of 2 nodes");
-        assertThat(directory.resolve("run/history.jsonl")).content().doesNotContain("\"paused\":[");
+        assertThat(recovery("bounded", directory).reason()).endsWith("a bare majority that committed a write");
+        assertThat(directory.resolve("run/history.jsonl")).content().contains("\"paused\":[\"")
+                .doesNotContainPattern("\"paused\":\\[[^]]*,");
     }
 
     /** Each violation takes a minute or two of waiting, so the runs go side by side. */
