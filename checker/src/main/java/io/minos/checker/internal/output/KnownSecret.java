@@ -16,7 +16,10 @@ import java.util.stream.Stream;
  * @param spellings matches it also where JSON, HTML, Markdown, a URL or a shell has escaped it
  */
 record KnownSecret(String name, boolean isWord, String anchor, Pattern spellings) {
-    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]{1,12}|[\\d.:-]+|.{1,5}");
+    private static final Pattern WORD =
+            Pattern.compile("[A-Z]?[a-z]{1,12}|[\\p{Alpha}_./-]{1,5}|[\\d.:-]+|\\d{1,4}(m?s|[mhd]|[KMG]i?B)|.{1,3}");
+    /** A shorter one may occur by chance within a digest or another word. */
+    private static final int WITHIN_WORDS_MIN = 6;
     /** To mask these in a log would protect nothing, and could hide a crash from the checks. */
     private static final Pattern TRIVIAL =
             Pattern.compile("(?i).{0,3}|\\d{4,5}|debug|info|warn(ing)?|error|fatal|panic|failed|exception");
@@ -27,7 +30,8 @@ record KnownSecret(String name, boolean isWord, String anchor, Pattern spellings
                 : value.codePoints().mapToObj(KnownSecret::spellings).collect(Collectors.joining());
         return new KnownSecret(name, isWord,
                 Stream.of(value.split("\\P{Alnum}+")).max(Comparator.comparingInt(String::length)).orElse(""),
-                Pattern.compile(isWord ? "(?<!\\p{Alnum})" + spellings + "(?!\\p{Alnum})" : spellings));
+                Pattern.compile(isWord || value.length() < WITHIN_WORDS_MIN
+                        ? "(?<!\\p{Alnum})" + spellings + "(?!\\p{Alnum})" : spellings));
     }
 
     /** Files are read byte by byte, so a letter beyond ASCII has a second spelling. */

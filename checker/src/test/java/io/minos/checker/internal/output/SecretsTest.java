@@ -72,6 +72,13 @@ class SecretsTest {
     }
 
     @Test
+    void a_short_secret_is_masked_wherever_it_stands_by_itself() {
+        Secrets.learn("short-token", "Zq02x");
+
+        assertThat(Secrets.masked("serve --k Zq02x, aZq02x")).isEqualTo("serve --k MINOS_SECRET_SHORT_TOKEN, aZq02x");
+    }
+
+    @Test
     void a_plain_word_stays_in_the_texts_of_minos_unless_they_call_it_a_secret() {
         Secrets.learn("word-token", "walrus");
 
