@@ -133,8 +133,8 @@ final class CandidateRuns {
     /** A run that was interrupted, is older or saw only a part of its build cannot be told from the candidate's. */
     private boolean sharesDeclaredFiles(Provenance run) {
         boolean sawWholeBuild = run.facts().containsKey(Provenance.BUILD) && run.buildDoubt().isEmpty();
-        return !sawWholeBuild && run.candidate().name().equals(candidate.name())
-                && own.stream().anyMatch(each -> each.provenance().declaredSha256().equals(run.declaredSha256()));
+        return !sawWholeBuild && run.candidate().name().equals(candidate.name()) && (run.endedBeforeBuild()
+                || own.stream().anyMatch(each -> each.provenance().declaredSha256().equals(run.declaredSha256())));
     }
 
     /** Two scenario files may start the same files, and each then gives the store its own name. */

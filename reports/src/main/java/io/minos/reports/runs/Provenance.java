@@ -95,6 +95,12 @@ public record Provenance(Map<String, Object> facts) {
         return facts.containsKey(build) ? ofBuild(build, DECLARED_SHA256) : candidate().sha256();
     }
 
+    /** Returns whether the run would have recorded the files that its nodes used, and was killed before that. */
+    public boolean endedBeforeBuild() {
+        return facts.containsKey(SETTINGS) && !facts.containsKey(BUILD) && fact("images").isEmpty()
+                && !isAttached() && !isSimulated();
+    }
+
     private boolean declaresNoStore() {
         return !fact(FILES).isEmpty() && SystemPrograms.lackStore(List.of(fact(FILES).split(", ")));
     }

@@ -82,6 +82,27 @@ class GateCandidateTest extends GateFixture {
     }
 
     @Test
+    void a_violation_in_a_killed_run_blocks_although_no_result_and_no_record_of_the_build_were_written() {
+        String history = """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1,\
+                "awaitsEnd":true,"target":"etcd","targetVersion":"3.6.17","targetSettings":{"values":{}},\
+                "targetSha256":"%s"}}
+                {"index":1,"time":1,"process":"0","type":"invoke","f":"read","value":{"key":"r/0"}}
+                {"index":2,"time":2,"process":"0","type":"ok","f":"read","value":{"key":"r/0","kv":%s}}
+                """;
+        String unwritten = "{\"key\":\"r/0\",\"value\":\"b\",\"create\":2,\"mod\":2,\"version\":1}";
+        run("kills", 1).in("good");
+        write(directory.resolve("clean/history.jsonl"), history.formatted(BUILD, "null"));
+        write(directory.resolve("red/history.jsonl"), history.formatted(BUILD, unwritten));
+        write(directory.resolve("other-path/history.jsonl"), history.formatted(REBUILD, unwritten));
+
+        assertThat(gate("unknown: 1", "good", "clean")).isEqualTo(SHIP);
+        assertThat(gate("unknown: 1", "good", "red")).isEqualTo(DO_NOT_SHIP);
+        assertThat(printed).doesNotContain("older-minos");
+        assertThat(gate("unknown: 1", "good", "other-path")).isEqualTo(NOT_ENOUGH);
+    }
+
+    @Test
     void each_of_several_targets_must_meet_each_demand() {
         String policy = "{targets: [etcd 3.4, etcd 3.6], scenarios: [kills]}";
         run("kills", 1).of("3.4.23", REBUILD).in("runs/a");

@@ -1,5 +1,6 @@
 package io.minos.scenarios.policy;
 
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.internal.BuildMatch;
@@ -135,7 +136,8 @@ public final class BuildAttribution {
 
     /** Returns the digest of its runs that is pinned, or else that of the newest. No two candidates share one. */
     private String digest(Contender contender) {
-        List<Candidate> names = contender.runs.keySet().stream().map(TestedBuild::build).toList();
+        List<Candidate> names = contender.runs.keySet().stream().sorted(Comparator.comparing(run -> !run.hasFiles()))
+                .map(TestedBuild::build).toList();
         String digest = names.stream().filter(this::isPinned).findFirst().or(() -> names.stream().findFirst())
                 .map(Candidate::sha256).filter(sha256 -> !sha256.isEmpty()).orElse(contender.build.sha256());
         for (Contender other : contenders) {
@@ -192,7 +194,8 @@ public final class BuildAttribution {
 
     private BuildMatch match(RecordedRun run, TestedBuild tested, Optional<Set<String>> mayBeOf, String huntSet) {
         Optional<BuildSettings> settings = BuildSettings.in(tested.run());
-        boolean isOlder = settings.isEmpty() || (!tested.hasFiles() && run.fact("images").isEmpty());
+        boolean isOlder = settings.isEmpty() || (!tested.hasFiles() && run.fact("images").isEmpty()
+                && run.judgement().verdict() == Verdict.VALID);
         Contender owner = owners.get(tested);
         if (owner == null) {
             return new BuildMatch(objection(tested), mayBeOf, !isPinned(tested.build()), isOlder, "", List.of(),

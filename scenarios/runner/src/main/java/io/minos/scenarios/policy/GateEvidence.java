@@ -13,6 +13,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.suite.CampaignPlans;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,11 +29,18 @@ public final class GateEvidence {
         return of(RecordedRuns.asFound(directories), directories, baseline);
     }
 
-    /** Returns the runs in the directories. That of a sweep has the files that its crash states have used too. */
+    /**
+     * Returns the runs in the directories. That of a sweep has the files that its crash states have used too. A run
+     * that was killed before it had a result is among them if its history shows a violation.
+     */
     public static RecordedRuns runsIn(List<Path> directories) {
         RecordedRuns found = RecordedRuns.asFound(directories);
-        return new RecordedRuns(found.runs().stream().map(Sweeps::withLaterBuild).toList(), found.unusable(),
-                found.copies(), found.copied());
+        List<RecordedRun> runs = new ArrayList<>(found.runs().stream().map(Sweeps::withLaterBuild).toList());
+        List<RecordedRuns.Unusable> unusable = new ArrayList<>();
+        for (RecordedRuns.Unusable run : found.unusable()) {
+            Reverification.violationIn(run.directory()).ifPresentOrElse(runs::add, () -> unusable.add(run));
+        }
+        return new RecordedRuns(runs, unusable, found.copies(), found.copied());
     }
 
     /** Returns whether the run has played a built-in scenario unchanged. */

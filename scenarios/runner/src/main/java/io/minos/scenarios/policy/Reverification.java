@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 
@@ -63,6 +64,21 @@ final class Reverification {
         return new RecordedRun(run.directory(), reverification.judgement());
     }
 
+    /** Judges a directory that has no usable result, and returns its run if that is INVALID. */
+    static Optional<RecordedRun> violationIn(Path directory) {
+        try {
+            return Optional.of(judge(directory)).filter(judgement -> judgement.verdict() == Verdict.INVALID)
+                    .map(judgement -> new RecordedRun(directory, judgement));
+        } catch (HarnessFailure | IOException noHistory) {
+            return Optional.empty();
+        }
+    }
+
+    private static Judgement judge(Path directory) throws IOException {
+        return Run.judge(directory, Reports.history(directory), RunLogs.in(directory),
+                new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK).growing());
+    }
+
     /** Returns the segments of a long run that its result counts, or else the run itself. */
     private static List<Path> parts(RecordedRun run) {
         if (!LongRunReports.isLongRun(run.directory())) return List.of(run.directory());
@@ -87,9 +103,7 @@ final class Reverification {
             }
             if (stored.verdict() != Verdict.INVALID && StoredCertificate.provesAllOf(history, directory)) return;
             if (backing == RunBacking.CERTIFICATE) backing = RunBacking.HISTORY;
-            var judge = new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK).growing();
-            Run.judge(directory, history, RunLogs.in(directory), judge).checks()
-                    .forEach(check -> take(check, isWholeRun));
+            judge(directory).checks().forEach(check -> take(check, isWholeRun));
         } catch (HarnessFailure | IOException e) {
             checks.put(Certification.NAME, new CheckResult(Certification.NAME, "", Verdict.UNKNOWN,
                     String.valueOf(e.getMessage()), List.of(), 0, Map.of(), 0));

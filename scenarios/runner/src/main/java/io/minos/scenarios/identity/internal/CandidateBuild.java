@@ -163,6 +163,9 @@ public final class CandidateBuild {
         } else if (sha256.equals(declaredSha256)) {
             return recorded.isPresent() ? new Match(Relation.UNCHECKED, "") : Match.SAME;
         }
+        if (tested.run().endedBeforeBuild()) {
+            return Match.unknown("It was killed before it had recorded the files that its nodes used.");
+        }
         return isImage && !tested.run().facts().containsKey(Provenance.SETTINGS)
                 ? Match.unknown("An older Minos made it, and hashed the mounted files in another way.")
                 : new Match(Relation.OTHER, "");
