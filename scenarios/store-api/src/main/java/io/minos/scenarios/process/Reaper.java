@@ -50,7 +50,7 @@ final class Reaper extends Process {
             }
         });
         try {
-            perl = builder.start();
+            perl = DescriptorLimit.start(builder);
         } catch (IOException e) {
             boolean lacksPerl = String.valueOf(e.getMessage()).contains("error=2,")
                     && (command.directory() == null || command.directory().isDirectory());

@@ -3,7 +3,7 @@ package io.minos.scenarios.console.internal;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.output.Artifacts;
 import io.minos.reports.FileProblem;
-import io.minos.scenarios.files.DescriptorLimit;
+import io.minos.scenarios.process.DescriptorLimit;
 import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.files;
+package io.minos.scenarios.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -22,7 +23,9 @@ import java.util.stream.Stream;
 public final class DescriptorLimit implements Consumer<Event> {
     /** A few programs that start at the same time take so many, for a moment. */
     private static final int RESERVE = 32;
-    private static final int PROBED = 8;
+    private static final int TAKEN_MAX = 8;
+    /** Each start takes ten of the reserve. */
+    private static final Semaphore STARTS = new Semaphore(2);
     private static final long LOOK_EVERY_NANOS = Duration.ofMillis(10).toNanos();
     private static final int CAUSES_MAX = 10;
     private static final String EMFILE = "Too many open files";
@@ -41,9 +44,23 @@ public final class DescriptorLimit implements Consumer<Event> {
     }
 
     /** The kernel gives out the lowest free number, so high ones show a full table. A look at them needs none. */
-    private static boolean isNear(long limit) {
-        return LongStream.range(limit - RESERVE, limit - RESERVE + PROBED)
-                .filter(number -> new File("/proc/self/fd/" + number).exists()).count() > PROBED / 2;
+    private static boolean isNear() {
+        return LIMIT.stream().anyMatch(limit -> LongStream.range(limit - RESERVE, limit)
+                .filter(number -> new File("/proc/self/fd/" + number).exists()).count() > TAKEN_MAX);
+    }
+
+    /**
+     * Starts a process, unless few descriptors are left. If JDK 17 runs out of them within a start, the JVM may be
+     * unable to load its own classes afterwards, and then crashes.
+     */
+    static Process start(ProcessBuilder builder) throws IOException {
+        STARTS.acquireUninterruptibly();
+        try {
+            if (isNear()) throw new IOException(EMFILE);
+            return builder.start();
+        } finally {
+            STARTS.release();
+        }
     }
 
     /** Fails every request and start of a node once the limit has been near. Faults can still be healed. */
@@ -53,7 +70,7 @@ public final class DescriptorLimit implements Consumer<Event> {
         boolean isStart = state != null && state.path("state").asText().equals("started");
         if (!wasReached && (isStart || event.timeNanos() - lookedNanos >= LOOK_EVERY_NANOS)) {
             lookedNanos = event.timeNanos();
-            wasReached = LIMIT.isPresent() && isNear(LIMIT.getAsLong());
+            wasReached = isNear();
         }
         if (wasReached && (isStart || event.type() == Event.Type.INVOKE)) {
             throw new HarnessFailure(advice(), new IOException(EMFILE));
