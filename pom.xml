@@ -171,12 +171,6 @@
           <requireJavaVersion><version>[17,)</version><message>Minos needs JDK 17 or newer.</message></requireJavaVersion>
         </rules></configuration></execution></executions>
       </plugin>
-      <!-- Types that have moved or were replaced are kept apart from the code that is in use. -->
-      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>
-        <executions><execution><goals><goal>add-source</goal></goals><configuration>
-          <sources><source>src/main/deprecated</source></sources><skipAddSourceIfMissing>true</skipAddSourceIfMissing>
-        </configuration></execution></executions>
-      </plugin>
       <!-- Lints new source files: here their style, and in .ci/lint for bugs. The launcher's build ends before this phase. -->
       <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
         <executions>

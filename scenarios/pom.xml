@@ -4,7 +4,7 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>scenarios</artifactId>
   <name>Minos scenarios</name>
-  <description>All of Minos as one dependency: the modules below this directory, and their deprecated names.</description>
+  <description>All of Minos as one dependency: the modules below this directory.</description>
   <properties><surefire.flags>-XX:+UseParallelGC ${chronicle.flags} -Dminos.home=${project.basedir}/..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>

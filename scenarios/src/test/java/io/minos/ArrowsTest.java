@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -106,9 +105,7 @@ class ArrowsTest {
 
     @Test
     void a_room_of_the_checker_uses_only_rooms_below_it() {
-        // Two packages are deprecated as a whole.
-        Predicate<JavaClass> inUse = within("checker").and(within("checker.online checker.availability").negate())
-                .and(type -> !isDeprecated(type) && !type.getSimpleName().equals("package-info"));
+        Predicate<JavaClass> inUse = within("checker").and(type -> !type.getSimpleName().equals("package-info"));
 
         // The account of the plan asks the check of recovery which nodes have caught up.
         assertThat(upwardUses(inUse, "io.minos.checker.", CHECKER_ROOMS))
@@ -121,11 +118,6 @@ class ArrowsTest {
         assertThat(minos.stream().flatMap(type -> type.getInstanceofChecks().stream())
                 .filter(check -> check.getRawType().isAssignableTo(ClusterLifecycle.class)
                         || check.getRawType().isAssignableTo(LoadDriver.class))).as("ask for a capability").isEmpty();
-    }
-
-    /** A forwarder may point in any direction, since nothing that is in use depends on it. */
-    private static boolean isDeprecated(JavaClass type) {
-        return type.isAnnotatedWith(Deprecated.class) || type.getEnclosingClass().filter(ArrowsTest::isDeprecated).isPresent();
     }
 
     /** Matches these packages of Minos and those below them, without ArchUnit's costly regular expressions. */
@@ -197,7 +189,6 @@ class ArrowsTest {
     @Test
     void no_packages_know_each_other_in_a_circle() {
         SlicesRuleDefinition.slices().assignedFrom(new SlicePerPackage()).should().beFreeOfCycles()
-                .ignoreDependency(DescribedPredicate.describe("deprecated", ArrowsTest::isDeprecated), DescribedPredicate.alwaysTrue())
                 // FaultKind is the table of all faults, and the released types in its package are built on the two others.
                 .ignoreDependency(belongToAnyOf(FaultKind.class), resideInAPackage("io.minos.nemesis.internal.*"))
                 .ignoreDependency(resideInAnyPackage("io.minos.nemesis.internal", "io.minos.nemesis.internal.trigger"),
@@ -206,8 +197,6 @@ class ArrowsTest {
                 .ignoreDependency(belongToAnyOf(Ruling.class, ExcusingCheck.class), resideInAPackage("..internal.excuse"))
                 // The parts of a run implement and take its released types.
                 .ignoreDependency(resideInAPackage("..runner.internal.."), resideInAPackage("io.minos.scenarios.runner"))
-                // only the deprecated Front.bind and Front.start
-                .ignoreDependency("io.minos.node.front.Front", "io.minos.node.front.port.ClientPort")
                 .check(minos);
     }
 

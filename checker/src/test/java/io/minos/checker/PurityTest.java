@@ -52,7 +52,7 @@ class PurityTest {
         noClasses().that().resideInAnyPackage(ENGINES).and().resideOutsideOfPackage("..check..").should().dependOnClassesThat().resideInAnyPackage("..checker.history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
         noClasses().that().resideInAPackage("..model..").should().dependOnClassesThat().resideInAPackage("..linear..").check(CLASSES);
         noClasses().that().resideInAnyPackage("..history..", "..verdict..").should().dependOnClassesThat().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..judge..").check(CLASSES);
-        noClasses().that().resideInAnyPackage(CHECKS).and().areNotAnnotatedWith(Deprecated.class)
+        noClasses().that().resideInAnyPackage(CHECKS)
                 .should().dependOnClassesThat().resideInAnyPackage("..judge..", "..registry..").check(CLASSES);
     }
 

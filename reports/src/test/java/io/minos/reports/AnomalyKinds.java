@@ -37,7 +37,7 @@ import javax.tools.ToolProvider;
 final class AnomalyKinds {
     private static final Path CHECKER = Path.of("../checker/src/main/java/io/minos/checker");
     /** These files have kinds of faults, of operations and of workloads. */
-    private static final Set<String> OTHER_KINDS = Set.of("Culprits.java", "FaultEffects.java", "Guarantees.java",
+    private static final Set<String> OTHER_KINDS = Set.of("Culprits.java", "Guarantees.java",
             "CrashExcuses.java", "UnloggedExits.java", "WorkloadOperations.java");
 
     /** By the name and the number of parameters of a method or constructor, the position of its kind. */

@@ -83,12 +83,12 @@ public final class ToyKind implements StoreKind, StoreProgram {
 
         @Override
         public boolean answers(String node, Duration within) {
-            return connect(node, listening, within).perform(new Operation.Read("ready")).join() instanceof Outcome.Ok;
+            return connect(node, listening, within).perform(Operation.request(new Action.Read("ready"))).join() instanceof Outcome.Ok;
         }
 
         @Override
         public Optional<String> put(String node, String key, byte[] value) {
-            return connect(node, listening, Duration.ofSeconds(1)).perform(new Operation.Write(key, "x".repeat(value.length))).join().problem().map(Object::toString);
+            return connect(node, listening, Duration.ofSeconds(1)).perform(Operation.request(new Action.Write(key, "x".repeat(value.length), null))).join().problem().map(Object::toString);
         }
 
         @Override
@@ -110,20 +110,17 @@ public final class ToyKind implements StoreKind, StoreProgram {
         }
 
         private Action told(Operation operation) throws IOException {
-            if (operation instanceof Operation.Read read) {
+            if (operation.asked() instanceof Action.Read read) {
                 String value = ToyServer.ask(port, "get " + read.key());
                 return new Action.Read(read.key(), false, value.isEmpty() ? Seen.MISSING : new Seen(new Kv(read.key(), value)));
-            } else if (operation instanceof Operation.Write write) {
+            } else if (operation.asked() instanceof Action.Write write) {
                 ToyServer.ask(port, "set " + write.key() + " " + write.value());
                 return operation.asked();
-            } else if (operation instanceof Operation.Delete delete) {
+            } else if (operation.asked() instanceof Action.Delete delete) {
                 return new Action.Delete(delete.key(), Long.valueOf(ToyServer.ask(port, "delete " + delete.key())), null);
-            } else if (operation instanceof Operation.Cas cas) {
+            } else if (operation.asked() instanceof Action.Cas cas) {
                 boolean done = Boolean.parseBoolean(ToyServer.ask(port, "cas " + cas.key() + " " + Objects.requireNonNullElse(cas.expect(), "-") + " " + cas.value()));
                 return new Action.Cas(cas.key(), cas.expect(), cas.value(), done, null);
-            } else if (operation instanceof Operation.Add add) {
-                ToyServer.ask(port, "set " + add.key() + " " + add.value());
-                return operation.asked();
             }
             Action.Range asked = (Action.Range) operation.asked();
             String[] words = ToyServer.ask(port, "list " + asked.prefix()).split(" ");

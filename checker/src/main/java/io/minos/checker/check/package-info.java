@@ -1,4 +1,4 @@
-/** The interface of a check, and the types that users and earlier releases build on. The checks are in {@code internal}. */
+/** The interface of a check, and the types that users build on. The checks are in {@code internal}. */
 @NullMarked
 package io.minos.checker.check;
 

@@ -1,4 +1,4 @@
-/** Keeps stores working that were written against earlier releases. */
+/** Stores that wrap another one. */
 @NullMarked
 package io.minos.client.internal;
 

@@ -1,5 +1,6 @@
 package io.minos.client.operation;
 
+import static io.minos.client.operation.Operation.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +9,8 @@ import com.google.protobuf.ByteString;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.EtcdClient;
@@ -16,7 +19,6 @@ import io.minos.client.HttpTransport;
 import io.minos.client.Outcome;
 import io.minos.client.Protocol;
 import io.minos.client.WatchEnd;
-import io.minos.client.operation.Operation.MicroOp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,37 +84,37 @@ class EtcdStoreTest {
 
     @Test
     void a_register_is_written_read_compared_and_deleted() {
-        JsonNode first = ok(new Operation.Write("r/1", "a"));
-        JsonNode second = ok(new Operation.Write("r/1", "b"));
+        JsonNode first = ok(request(new Action.Write("r/1", "a", null)));
+        JsonNode second = ok(request(new Action.Write("r/1", "b", null)));
         assertThat(first.get("prev").isNull()).isTrue();
         assertThat(second.at("/prev/value").asText()).isEqualTo("a");
-        JsonNode refused = ok(new Operation.Cas("r/1", "a", "c"));
+        JsonNode refused = ok(request(new Action.Cas("r/1", "a", "c", null, null)));
         assertThat(refused.get("succeeded").asBoolean()).isFalse();
         assertThat(refused.at("/kv/value").asText()).isEqualTo("b");
-        assertThat(ok(new Operation.Cas("r/1", "b", "c")).toString()).isEqualTo("{\"key\":\"r/1\",\"expect\":\"b\",\"value\":\"c\",\"succeeded\":true}");
+        assertThat(ok(request(new Action.Cas("r/1", "b", "c", null, null))).toString()).isEqualTo("{\"key\":\"r/1\",\"expect\":\"b\",\"value\":\"c\",\"succeeded\":true}");
 
-        JsonNode kv = ok(new Operation.Read("r/1")).get("kv");
+        JsonNode kv = ok(request(new Action.Read("r/1"))).get("kv");
         assertThat(kv.get("value").asText()).isEqualTo("c");
         assertThat(kv.get("version").asLong()).isEqualTo(3);
         assertThat(kv.get("mod").asLong()).isEqualTo(kv.get("create").asLong() + 2);
 
-        JsonNode deleted = ok(new Operation.Delete("r/1"));
+        JsonNode deleted = ok(request(new Action.Delete("r/1", null, null)));
         assertThat(deleted.get("deleted").asInt()).isEqualTo(1);
         assertThat(deleted.at("/prev/value").asText()).isEqualTo("c");
-        assertThat(ok(new Operation.Delete("r/1")).toString()).isEqualTo("{\"key\":\"r/1\",\"deleted\":0,\"prev\":null}");
-        assertThat(ok(new Operation.Read("r/1", true)).toString()).isEqualTo("{\"key\":\"r/1\",\"serializable\":true,\"kv\":null}");
-        assertThat(ok(new Operation.Cas("r/1", null, "d")).get("succeeded").asBoolean()).isTrue();
+        assertThat(ok(request(new Action.Delete("r/1", null, null))).toString()).isEqualTo("{\"key\":\"r/1\",\"deleted\":0,\"prev\":null}");
+        assertThat(ok(request(new Action.Read("r/1", true, null))).toString()).isEqualTo("{\"key\":\"r/1\",\"serializable\":true,\"kv\":null}");
+        assertThat(ok(request(new Action.Cas("r/1", null, "d", null, null))).get("succeeded").asBoolean()).isTrue();
     }
 
     @Test
     void a_transaction_sees_its_own_writes_in_order() {
-        ok(new Operation.Write("t/b", "old"));
+        ok(request(new Action.Write("t/b", "old", null)));
 
-        long old = facts(new Operation.Write("t/c", "old")).revision();
+        long old = facts(request(new Action.Write("t/c", "old", null))).revision();
 
-        var txn = new Operation.Txn(List.of(
-                new MicroOp.Read("t/a"), new MicroOp.Write("t/a", "1"), new MicroOp.Read("t/a"),
-                new MicroOp.Delete("t/b"), new MicroOp.Read("t/b"), new MicroOp.Read("t/c")));
+        var txn = request(new Action.Txn(List.of(
+                new Action.Micro.Read("t/a", null), new Action.Micro.Write("t/a", "1"), new Action.Micro.Read("t/a", null),
+                new Action.Micro.Delete("t/b"), new Action.Micro.Read("t/b", null), new Action.Micro.Read("t/c", null))));
         Answer answer = store().perform(txn).join().orElseThrow();
 
         long now = answer.facts().revision();
@@ -128,42 +130,42 @@ class EtcdStoreTest {
 
     @Test
     void a_lease_holds_its_key_until_it_is_revoked_and_its_id_is_granted_once() {
-        assertThat(ok(new LeaseOperation.Grant(4711, 1)).toString()).isEqualTo("{\"lease\":4711,\"ttl\":1,\"granted\":2}");
-        assertThat(problem(new LeaseOperation.Grant(4711, 5))).isEqualTo("lease-exists");
-        ok(new LeaseOperation.Put(4711, "l/1", "v"));
-        assertThat(ok(new Operation.Range("l/")).at("/kvs/0/lease").asLong()).isEqualTo(4711);
-        assertThat(ok(new LeaseOperation.KeepAlive(4711)).get("ttl").asLong()).isEqualTo(2);
+        assertThat(ok(request(new LeaseAction.Grant(4711, 1, 0))).toString()).isEqualTo("{\"lease\":4711,\"ttl\":1,\"granted\":2}");
+        assertThat(problem(request(new LeaseAction.Grant(4711, 5, 0)))).isEqualTo("lease-exists");
+        ok(request(new LeaseAction.Put(4711, "l/1", "v")));
+        assertThat(ok(request(new Action.Range("l/", false))).at("/kvs/0/lease").asLong()).isEqualTo(4711);
+        assertThat(ok(request(new LeaseAction.KeepAlive(4711, null))).get("ttl").asLong()).isEqualTo(2);
 
-        long before = facts(new Operation.Read("l/1")).revision();
-        assertThat(facts(new LeaseOperation.Revoke(4711)).revision()).isEqualTo(before + 1);
-        assertThat(ok(new Operation.Range("l/")).get("count").asInt()).isZero();
-        assertThat(ok(new LeaseOperation.KeepAlive(4711)).get("ttl").asLong()).isZero();
-        assertThat(problem(new LeaseOperation.Put(4711, "l/1", "v"))).isEqualTo("lease-not-found");
-        assertThat(ok(new LeaseOperation.Grant(0, 9)).get("lease").asLong()).isNotZero();
+        long before = facts(request(new Action.Read("l/1"))).revision();
+        assertThat(facts(request(new LeaseAction.Revoke(4711))).revision()).isEqualTo(before + 1);
+        assertThat(ok(request(new Action.Range("l/", false))).get("count").asInt()).isZero();
+        assertThat(ok(request(new LeaseAction.KeepAlive(4711, null))).get("ttl").asLong()).isZero();
+        assertThat(problem(request(new LeaseAction.Put(4711, "l/1", "v")))).isEqualTo("lease-not-found");
+        assertThat(ok(request(new LeaseAction.Grant(0, 9, 0))).get("lease").asLong()).isNotZero();
     }
 
     @Test
     void the_oldest_key_owns_the_lock_and_its_create_revision_is_the_fence() {
-        ok(new LeaseOperation.Grant(1, 60));
-        ok(new LeaseOperation.Grant(2, 60));
-        JsonNode first = ok(new LockOperation.Try("k/", "k/a", 1));
-        JsonNode second = ok(new LockOperation.Try("k/", "k/b", 2));
+        ok(request(new LeaseAction.Grant(1, 60, 0)));
+        ok(request(new LeaseAction.Grant(2, 60, 0)));
+        JsonNode first = ok(request(new LockAction.Try("k/", "k/a", 1)));
+        JsonNode second = ok(request(new LockAction.Try("k/", "k/b", 2)));
         long fence = first.get("create").asLong();
         assertThat(first.get("entered").asBoolean()).isTrue();
         assertThat(first.at("/owner/key").asText()).isEqualTo("k/a");
         assertThat(second.at("/owner/key").asText()).isEqualTo("k/a");
         assertThat(second.get("create").asLong()).isEqualTo(fence + 1);
-        JsonNode again = ok(new LockOperation.Try("k/", "k/b", 2));
+        JsonNode again = ok(request(new LockAction.Try("k/", "k/b", 2)));
         assertThat(again.get("entered").asBoolean()).isFalse();
         assertThat(again.get("create").asLong()).isEqualTo(fence + 1);
 
-        assertThat(ok(new LockOperation.GuardedWrite("x", "1", "k/a", fence, true)).get("prev").isNull()).isTrue();
-        assertThat(ok(new LockOperation.GuardedRead("x", "k/a")).at("/kv/value").asText()).isEqualTo("1");
-        assertThat(ok(new LockOperation.Release("k/a")).get("deleted").asInt()).isEqualTo(1);
-        assertThat(ok(new LockOperation.Try("k/", "k/b", 2)).at("/owner/key").asText()).isEqualTo("k/b");
-        assertThat(ok(new LockOperation.GuardedWrite("x", "2", "k/a", fence, true)).get("succeeded").asBoolean()).isFalse();
-        assertThat(ok(new LockOperation.GuardedWrite("x", "3", "k/a", fence, false)).at("/prev/value").asText()).isEqualTo("1");
-        assertThat(problem(new LockOperation.Try("k/", "k/c", 3))).isEqualTo("lease-not-found");
+        assertThat(ok(request(new LockAction.GuardedWrite("x", "1", "k/a", fence, true, null, null))).get("prev").isNull()).isTrue();
+        assertThat(ok(request(new LockAction.GuardedRead("x", "k/a", null))).at("/kv/value").asText()).isEqualTo("1");
+        assertThat(ok(request(new LockAction.Release("k/a", null))).get("deleted").asInt()).isEqualTo(1);
+        assertThat(ok(request(new LockAction.Try("k/", "k/b", 2))).at("/owner/key").asText()).isEqualTo("k/b");
+        assertThat(ok(request(new LockAction.GuardedWrite("x", "2", "k/a", fence, true, null, null))).get("succeeded").asBoolean()).isFalse();
+        assertThat(ok(request(new LockAction.GuardedWrite("x", "3", "k/a", fence, false, null, null))).at("/prev/value").asText()).isEqualTo("1");
+        assertThat(problem(request(new LockAction.Try("k/", "k/c", 3)))).isEqualTo("lease-not-found");
     }
 
     @Test
@@ -176,7 +178,7 @@ class EtcdStoreTest {
 
         assertThat(members.get("count").asInt()).isEqualTo(2);
         assertThat(members.get("kvs")).extracting(kv -> kv.get("key").asText()).containsExactly("s/1", "s/2");
-        assertThat(ok(new Operation.Range("s/")).get("kvs")).isEqualTo(members.get("kvs"));
+        assertThat(ok(request(new Action.Range("s/", false))).get("kvs")).isEqualTo(members.get("kvs"));
         assertThat(ok(new Operation.FinalRead("s/", true)).get("kvs")).isEqualTo(members.get("kvs"));
         assertThat(ok(new Operation.Asked(new Action.Range("s/", false)))).as("without a record of its own").isEqualTo(members);
         assertThat(EtcdStore.prefixEnd(ByteString.copyFrom(new byte[] {'a', -1}))).isEqualTo(ByteString.copyFromUtf8("b"));
@@ -185,8 +187,8 @@ class EtcdStoreTest {
 
     @Test
     void a_watch_delivers_events_with_what_was_there_before() throws Exception {
-        long from = facts(new Operation.Write("w/1", "a")).revision();
-        ok(new Operation.Write("w/1", "b"));
+        long from = facts(request(new Action.Write("w/1", "a", null))).revision();
+        ok(request(new Action.Write("w/1", "b", null)));
         var sink = new Seen();
         WatchedStream stream = store().watch("w0", new WatchSpec("w/", from + 1, true), sink);
 
@@ -195,7 +197,7 @@ class EtcdStoreTest {
         assertThat(event.get("type").asText()).isEqualTo("put");
         assertThat(event.at("/kv/value").asText()).isEqualTo("b");
         assertThat(event.at("/prev/value").asText()).isEqualTo("a");
-        ok(new Operation.Delete("w/1"));
+        ok(request(new Action.Delete("w/1", null, null)));
         assertThat(sink.next().at("/events/0/type").asText()).isEqualTo("delete");
         stream.close();
         assertThat(sink.ends.poll(20, TimeUnit.SECONDS)).isEqualTo(new WatchEnd.Closed());
@@ -203,7 +205,7 @@ class EtcdStoreTest {
 
     @Test
     void a_watch_that_asks_for_progress_is_told_the_revision() throws Exception {
-        long revision = facts(new Operation.Write("asked/1", "a")).revision();
+        long revision = facts(request(new Action.Write("asked/1", "a", null))).revision();
         var sink = new Seen();
         WatchedStream stream = store().watch("w0", new WatchSpec("asked/", 0, false, true), sink);
 
@@ -216,11 +218,11 @@ class EtcdStoreTest {
 
     @Test
     void a_watch_below_the_compact_revision_is_cancelled_with_it() throws Exception {
-        ok(new Operation.Write("c/1", "a"));
-        long revision = facts(new Operation.Write("c/1", "b")).revision();
-        ok(new Operation.Compact(revision));
-        assertThat(perform(new Operation.Compact(revision)).problem().orElseThrow().name()).isEqualTo("compacted");
-        assertThat(perform(new Operation.Compact(revision + 1000)).problem().orElseThrow().name()).isEqualTo("future-revision");
+        ok(request(new Action.Write("c/1", "a", null)));
+        long revision = facts(request(new Action.Write("c/1", "b", null))).revision();
+        ok(request(new Action.Compact(revision)));
+        assertThat(perform(request(new Action.Compact(revision))).problem().orElseThrow().name()).isEqualTo("compacted");
+        assertThat(perform(request(new Action.Compact(revision + 1000))).problem().orElseThrow().name()).isEqualTo("future-revision");
         var sink = new Seen();
         store().watch("w0", new WatchSpec("c/", 1, false), sink);
 
@@ -232,23 +234,23 @@ class EtcdStoreTest {
 
     @Test
     void a_guest_has_the_cluster_for_itself_leaves_others_alone_and_nothing_behind_when_its_lease_ends() {
-        ok(new Operation.Write("r/guest", "of others"));
+        ok(request(new Action.Write("r/guest", "of others", null)));
         Store guest = new EtcdStore(new Namespace("guests/", 1L << 40).of(client()));
-        assertThat(told(guest, new LeaseOperation.Grant(0, 60)).get("lease").asLong()).isZero();
+        assertThat(told(guest, request(new LeaseAction.Grant(0, 60, 0))).get("lease").asLong()).isZero();
 
-        assertThat(told(guest, new Operation.Read("r/guest")).get("kv").isNull()).isTrue();
-        told(guest, new Operation.Write("r/guest", "own"));
-        told(guest, new LeaseOperation.Grant(1, 60));
-        told(guest, new LockOperation.Try("r/", "r/lock", 1));
-        JsonNode own = told(guest, new Operation.Range("r/")).get("kvs");
+        assertThat(told(guest, request(new Action.Read("r/guest"))).get("kv").isNull()).isTrue();
+        told(guest, request(new Action.Write("r/guest", "own", null)));
+        told(guest, request(new LeaseAction.Grant(1, 60, 0)));
+        told(guest, request(new LockAction.Try("r/", "r/lock", 1)));
+        JsonNode own = told(guest, request(new Action.Range("r/", false))).get("kvs");
         assertThat(own).extracting(kv -> kv.get("key").asText() + " " + kv.path("lease").asLong()).containsExactly("r/guest 0", "r/lock 1");
-        assertThat(ok(new Operation.Range("guests/")).get("count").asInt()).isEqualTo(2);
+        assertThat(ok(request(new Action.Range("guests/", false))).get("count").asInt()).isEqualTo(2);
 
-        told(guest, new LeaseOperation.Revoke(1));
-        told(guest, new LeaseOperation.Revoke(0));
-        assertThat(guest.perform(new Operation.Write("r/guest", "too late")).join().problem().orElseThrow().name()).isEqualTo("lease-not-found");
-        assertThat(ok(new Operation.Range("guests/")).get("count").asInt()).isZero();
-        assertThat(ok(new Operation.Read("r/guest")).at("/kv/value").asText()).isEqualTo("of others");
+        told(guest, request(new LeaseAction.Revoke(1)));
+        told(guest, request(new LeaseAction.Revoke(0)));
+        assertThat(guest.perform(request(new Action.Write("r/guest", "too late", null))).join().problem().orElseThrow().name()).isEqualTo("lease-not-found");
+        assertThat(ok(request(new Action.Range("guests/", false))).get("count").asInt()).isZero();
+        assertThat(ok(request(new Action.Read("r/guest"))).at("/kv/value").asText()).isEqualTo("of others");
     }
 
     private static JsonNode told(Store store, Operation operation) {

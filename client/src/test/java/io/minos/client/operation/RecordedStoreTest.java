@@ -26,7 +26,7 @@ class RecordedStoreTest {
         var pending = new CompletableFuture<Outcome<Answer>>();
         var recorded = new RecordedStore(recorder, new OneAnswer(pending, lines), "n1");
 
-        CompletableFuture<Outcome<Answer>> outcome = recorded.perform("3", new Operation.Write("k", "v"));
+        CompletableFuture<Outcome<Answer>> outcome = recorded.perform("3", Operation.request(new Action.Write("k", "v", null)));
         assertThat(lines).containsExactly("3 n1 INVOKE write {\"key\":\"k\",\"value\":\"v\"} - -", "sent");
         assertThat(outcome).isNotDone();
 
@@ -40,7 +40,7 @@ class RecordedStoreTest {
     void a_redirected_operation_begins_at_its_own_node_and_ends_at_the_one_that_answered() {
         var answer = Outcome.ok(new Answer(new Action.Write("k", "v", null)).from("n3"));
         new RecordedStore(recorder, new OneAnswer(CompletableFuture.completedFuture(answer), lines), "n1")
-                .perform("0", new Operation.Write("k", "v"));
+                .perform("0", Operation.request(new Action.Write("k", "v", null)));
 
         assertThat(lines.get(0)).startsWith("0 n1 INVOKE write");
         assertThat(lines.get(2)).startsWith("0 n3 OK write");
@@ -51,7 +51,7 @@ class RecordedStoreTest {
         for (boolean definite : new boolean[] {true, false}) {
             lines.clear();
             var error = Outcome.<Answer>of(new CallError("why", definite, ""));
-            new RecordedStore(recorder, new OneAnswer(CompletableFuture.completedFuture(error), lines), "n1").perform("0", new Operation.Delete("k"));
+            new RecordedStore(recorder, new OneAnswer(CompletableFuture.completedFuture(error), lines), "n1").perform("0", Operation.request(new Action.Delete("k", null, null)));
 
             assertThat(lines).containsExactly("0 n1 INVOKE delete {\"key\":\"k\"} - -", "sent",
                     "0 n1 " + (definite ? "FAIL" : "INFO") + " delete {\"key\":\"k\"} why -");

@@ -46,7 +46,7 @@ class WorkloadActionTest {
         Store store = request -> CompletableFuture.completedFuture(request.asked().firstKey().equals("k")
                 ? Outcome.ok(new Answer(request.asked()))
                 : Outcome.of(new CallError("error", request.asked().equals(REFUSED), "")));
-        return new RecordedStore(recorder, store, "n1").perform("0", Operation.of(new All(requests)));
+        return new RecordedStore(recorder, store, "n1").perform("0", Operation.request(new All(requests)));
     }
 
     @Test

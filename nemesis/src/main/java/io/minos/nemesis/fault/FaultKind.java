@@ -207,24 +207,6 @@ public enum FaultKind {
         return definition.capabilities();
     }
 
-    /** @deprecated Ask the plan, which also knows the store. */
-    @Deprecated
-    public boolean exists(Ground where) {
-        return where.has(this);
-    }
-
-    /** @deprecated Every kind does. */
-    @Deprecated
-    public boolean existsInRealRuns() {
-        return true;
-    }
-
-    /** @deprecated Ask the plan. */
-    @Deprecated
-    public boolean existsInSimulator() {
-        return Ground.SIMULATOR.has(this);
-    }
-
     /** What this machine lacks for it, and what to do; empty: it can be injected here. */
     public Optional<String> missing() {
         return MISSING.computeIfAbsent(this, kind -> HostNeed.missingHere(kind.definition.need()))

@@ -4,6 +4,7 @@ import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Turns;
+import io.minos.nemesis.internal.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A network fault on a cluster with {@link Messages}. Its evidence is how many of the cluster's messages it hit. */
-@SuppressWarnings("deprecation")
 public final class MessageFault implements Fault {
     /** How much longer a fault stays if no message has run into it. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);

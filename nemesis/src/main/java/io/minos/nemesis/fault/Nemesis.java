@@ -8,7 +8,6 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.cluster.Processes;
-import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.internal.BypassCheck;
 import io.minos.nemesis.internal.ClientRequests;
 import io.minos.nemesis.internal.Fault;
@@ -19,8 +18,6 @@ import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.NodeHolds;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.trigger.MomentSources;
-import io.minos.nemesis.network.Fabric;
-import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
@@ -69,30 +66,6 @@ public final class Nemesis {
     private final Set<ActiveFault> masked = ConcurrentHashMap.newKeySet();
     private volatile List<String> leadersSeen = List.of();
     private int nodesMax = Integer.MAX_VALUE;
-    private boolean commandsOnly;
-
-    /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
-    @Deprecated
-    public Nemesis(Fabric fabric, NodeDisks disks, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this(cluster.capabilities(fabric).with(NodeDisks.class, disks), recorder, random);
-    }
-
-    /** @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}. */
-    @Deprecated
-    public Nemesis(Network network, ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this(cluster.capabilities(network), recorder, random);
-    }
-
-    /**
-     * Creates the nemesis of a cluster that somebody else has started. It injects only commands.
-     *
-     * @deprecated Use {@link #Nemesis(Capabilities, Recorder, RandomGenerator)}.
-     */
-    @Deprecated
-    public Nemesis(ClusterControl cluster, Recorder recorder, RandomGenerator random) {
-        this(cluster.capabilities(), recorder, random);
-        commandsOnly = true;
-    }
 
     /** @param random chooses targets */
     public Nemesis(Capabilities cluster, Recorder recorder, RandomGenerator random) {
@@ -209,14 +182,17 @@ public final class Nemesis {
         }
     }
 
+    /** Runs a start of the node, such as a supervisor's, unless a fault has it down. Returns whether it has run. */
+    public boolean launchUnlessHeld(String node, Runnable launch) {
+        return holds.launchUnlessHeld(node, launch);
+    }
+
     /** Chooses the targets and lists the fault in one step, so that no other thread takes them. Returns it locked. */
     private synchronized ActiveFault register(FaultSpec spec, List<String> leaders, List<Evidence> seen) {
         String id = "f" + (faults.size() + 1);
         ActiveFault active;
         try {
-            if (commandsOnly && spec.kind() != FaultKind.COMMAND) {
-                throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
-            } else if (!inDoubt.isEmpty()) {
+            if (!inDoubt.isEmpty()) {
                 throw new IllegalStateException("the heal of an earlier fault is not confirmed");
             }
             if (spec.optional() && spec.trigger().repetition().isPresent() && !targets.any(spec, leaders)) {
@@ -455,16 +431,6 @@ public final class Nemesis {
     /** Every fault injected so far, in order. */
     public List<ActiveFault> faults() {
         return List.copyOf(faults);
-    }
-
-    /**
-     * Runs a start of the node, such as a supervisor's, unless a fault has it down. Returns whether it has run.
-     *
-     * @deprecated This method was released by mistake. Only Minos itself calls it, for a cluster's restart policy.
-     */
-    @Deprecated(since = "0.4.0")
-    public boolean launchUnlessHeld(String node, Runnable launch) {
-        return holds.launchUnlessHeld(node, launch);
     }
 
     public boolean isStormy() {

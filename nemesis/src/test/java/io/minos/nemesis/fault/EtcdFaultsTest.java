@@ -49,7 +49,7 @@ final class EtcdFaultsTest {
         cluster = new EtcdCluster(List.of("n1", "n2", "n3"), disks, directory);
         fabric = Fabric.embedded(cluster.addresses(), cluster::pids, new SplittableRandom(1));
         cluster.startAll(fabric);
-        nemesis = new Nemesis(fabric, disks, cluster, new ListRecorder(), new SplittableRandom(1));
+        nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(1));
     }
 
     @AfterAll

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,12 +41,6 @@ final class FaultSpecTest {
     }
 
     @Test
-    void each_kind_knows_whether_real_processes_can_be_broken_so() {
-        assertThat(Arrays.stream(FaultKind.values()).filter(FaultKind::existsInRealRuns).map(FaultKind::text))
-                .contains("partition", "kill", "disk-full", "command", "transfer-leader", "upgrade", "duplicate");
-    }
-
-    @Test
     void malformed_parameters_are_one_clear_line() {
         assertThatThrownBy(() -> spec(FaultKind.KILL).with("latency", "1s")).hasMessage("kill has no parameter latency");
         assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latence", "1s")).hasMessage("latency has no parameter latence; it has jitter, latency, links");
@@ -80,18 +73,6 @@ final class FaultSpecTest {
         assertThat(spec(FaultKind.CLOCK_JUMP).with("by", "-1500ms").value("by", Duration.class)).isEqualTo(Duration.ofMillis(-1500));
         assertThat(spec(FaultKind.DISK_FULL).with("leave", "3MiB").value("leave", Long.class)).isEqualTo(3 << 20);
         assertThatThrownBy(() -> spec(FaultKind.KILL).value("latency", Duration.class)).hasMessage("kill has no parameter latency");
-    }
-
-    /** Programs that were written for them go on. */
-    @Test
-    @SuppressWarnings("deprecation")
-    void parameters_have_their_former_methods_of_whatever_kind_the_fault_is() {
-        assertThat(spec(FaultKind.LATENCY).with("latency", "2s").latency()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(spec(FaultKind.DUPLICATE).with("rate", "0.7").rate()).isEqualTo(0.7);
-        assertThat(spec(FaultKind.WIPE).with("learner", "true").learnerFirst()).isTrue();
-        FaultSpec kill = spec(FaultKind.KILL);
-        assertThat(List.of(kill.latency(), kill.jitter(), kill.leaveBytes(), kill.rate(), kill.factor(), kill.clockJump(), kill.learnerFirst(), kill.promote()))
-                .isEqualTo(List.of(Duration.ofMillis(100), Duration.ZERO, 0L, 0.2, 20, Duration.ofSeconds(5), false, true));
     }
 
     @Test

@@ -55,7 +55,7 @@ class HostFaultsTest {
         }
         Fabric clients = Fabric.embedded(nodes.stream().map(HostedNode::address).toList(), Map::of, new SplittableRandom(1));
         network = new HostNetwork(clients, nodes, "test" + ProcessHandle.current().pid());
-        nemesis = new Nemesis(network, new PaperCluster(), new ListRecorder(), new SplittableRandom(1));
+        nemesis = new Nemesis(new PaperCluster().capabilities(network), new ListRecorder(), new SplittableRandom(1));
     }
 
     @AfterEach

@@ -74,7 +74,7 @@ class LostHostTest {
     @Test
     void rules_and_queues_go_when_the_vpn_drops_and_the_faults_do_not_count() throws Exception {
         connect(vpn::to);
-        Nemesis nemesis = new Nemesis(network, new PaperCluster(), new ListRecorder(), new SplittableRandom(1));
+        Nemesis nemesis = new Nemesis(new PaperCluster().capabilities(network), new ListRecorder(), new SplittableRandom(1));
         nemesis.inject(FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.Any()).with("links", "n1-n2"));
         PacketFilter reordering = network.interference("slow", List.of(new Way("n2", "n3")));
         reordering.reorder(0.5);

@@ -38,11 +38,11 @@ final class LostMembersTest {
     }
 
     private static ActiveFault injected(ChangingCluster into, FaultSpec spec) {
-        return new Nemesis(into, into, new ListRecorder(), new SplittableRandom(7)).inject(spec);
+        return new Nemesis(into.capabilities(into), new ListRecorder(), new SplittableRandom(7)).inject(spec);
     }
 
     private static ActiveFault done(ChangingCluster to, FaultSpec spec) {
-        Nemesis nemesis = new Nemesis(to, to, new ListRecorder(), new SplittableRandom(7));
+        Nemesis nemesis = new Nemesis(to.capabilities(to), new ListRecorder(), new SplittableRandom(7));
         ActiveFault fault = nemesis.inject(spec);
         nemesis.heal(fault);
         return fault;
@@ -161,7 +161,7 @@ final class LostMembersTest {
     void a_lasting_bit_flip_hits_an_acknowledged_set_element() throws IOException {
         Path block = Files.writeString(cluster.data("n2").resolve("1.blk"), "x".repeat(200) + " r/1 s/0 s/1 s/2 s/3");
         try (HistoryWriter history = HistoryWriter.create(directory.resolve("history.jsonl"), JsonNodeFactory.instance.objectNode())) {
-            Nemesis nemesis = new Nemesis(cluster, cluster, history, new SplittableRandom(7));
+            Nemesis nemesis = new Nemesis(cluster.capabilities(cluster), history, new SplittableRandom(7));
             history.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("r/1", "v"), null, null);
             history.record("0", "n1", Event.Type.INFO, F.ADD, new Action.Write("s/0", "v"), "timeout", null);
             for (String key : List.of("s/1", "s/2", "s/3")) {

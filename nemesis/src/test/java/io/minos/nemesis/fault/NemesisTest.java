@@ -68,7 +68,7 @@ final class NemesisTest {
         toxiproxy = ToxiproxyServer.start(new SplittableRandom(SEED));
         fabric = Fabric.external(toxiproxy.uri(), addresses(), cluster::pids);
         disks = NodeDisks.open(directory, NODES, 2 << 20);
-        nemesis = new Nemesis(fabric, disks, cluster, history, new SplittableRandom(SEED));
+        nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), history, new SplittableRandom(SEED));
     }
 
     private List<NodeAddress> addresses() {
@@ -352,7 +352,7 @@ final class NemesisTest {
         assertThat(out.effective()).isTrue();
         streamFrom1To2();
         // Only a run's first fault of a kind sends probes.
-        nemesis = new Nemesis(fabric, disks, cluster, history, new SplittableRandom(SEED));
+        nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), history, new SplittableRandom(SEED));
         ActiveFault in = nemesis.inject(spec(FaultKind.PARTITION_ONE_WAY, "n1").with("direction", "in"));
         cluster.node("n2").send("stream", "swallowed");
         cluster.node("n2").awaitQuiet("stream", 1);
@@ -534,7 +534,7 @@ final class NemesisTest {
         fabric.close();
         try (IdleToxiproxy idle = new IdleToxiproxy(toxiproxy.uri())) {
             fabric = Fabric.external(idle.uri(), addresses(), cluster::pids);
-            nemesis = new Nemesis(fabric, disks, cluster, history, new SplittableRandom(SEED));
+            nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), history, new SplittableRandom(SEED));
             streamFrom1To2();
             for (FaultKind kind : List.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY, FaultKind.CLIENT_PARTITION, FaultKind.LATENCY,
                     FaultKind.SLOW_LINK, FaultKind.FLAPPING, FaultKind.RESET, FaultKind.CLOG, FaultKind.RESPONSE_LOSS)) {

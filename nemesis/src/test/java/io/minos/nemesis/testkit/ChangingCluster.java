@@ -1,6 +1,5 @@
 package io.minos.nemesis.testkit;
 
-import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;
@@ -22,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A cluster without processes, whose members change as an operator says, and whose files are real: each start writes a line. */
-public class ChangingCluster implements ClusterControl, Membership, Network {
+public class ChangingCluster implements WholeCluster, Membership, Network {
     /** Of no process on any machine: Linux has none so high. */
     private static final long PID = Integer.MAX_VALUE;
 

@@ -3,7 +3,6 @@ package io.minos.nemesis.testkit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.minos.nemesis.disk.NodeDisks;
-import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.network.Ports;
@@ -32,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Unmodified etcd members as processes, led through a fabric; spoken to over their JSON gateway. */
-public final class EtcdCluster implements ClusterControl, AutoCloseable {
+public final class EtcdCluster implements WholeCluster, AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration STATUS_WITHIN = Duration.ofMillis(500);
     private static final int LAST_LINES = 15;

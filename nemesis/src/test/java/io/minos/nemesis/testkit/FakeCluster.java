@@ -1,6 +1,5 @@
 package io.minos.nemesis.testkit;
 
-import io.minos.nemesis.fault.ClusterControl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster of {@link ChildNode}s. Its processes are real; who leads is what a test says, and a put is a file on the node's disk
  * where it has one.
  */
-public class FakeCluster implements ClusterControl, AutoCloseable {
+public class FakeCluster implements WholeCluster, AutoCloseable {
     private static final int SECOND_DIGITS = 10;
 
     private final Map<String, ChildNode> running = new ConcurrentHashMap<>();

@@ -1,6 +1,5 @@
 package io.minos.nemesis.testkit;
 
-import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
 import java.io.IOException;
@@ -17,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** A cluster without processes, for what operators do: which nodes serve, which version may follow which and what the store answers is what a test says. */
-public final class OperatedCluster implements ClusterControl, Operators, Restarts {
+public final class OperatedCluster implements WholeCluster, Operators, Restarts {
     public final Map<String, Long> pids = new HashMap<>(Map.of("n1", 1L, "n2", 2L, "n3", 3L));
     public final Map<String, String> versions = new HashMap<>(Map.of("n1", "1", "n2", "1", "n3", "1"));
     public final Set<String> away = new HashSet<>();

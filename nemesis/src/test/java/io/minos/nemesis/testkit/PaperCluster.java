@@ -1,6 +1,5 @@
 package io.minos.nemesis.testkit;
 
-import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.process.Host;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** A cluster without processes: who runs, who leads and what a put is answered is what a test says. */
-public final class PaperCluster implements ClusterControl {
+public final class PaperCluster implements WholeCluster {
     public final Set<String> running = new TreeSet<>(Set.of("n1", "n2", "n3"));
     /** Refusals of the next puts; then all are accepted. */
     public final Deque<String> refusals = new ArrayDeque<>();

@@ -62,18 +62,6 @@ public record Series(
             perBucket = List.copyOf(perBucket);
         }
 
-        /** @deprecated Use the constructor with all components; this one knows no failures and no latencies. */
-        @Deprecated
-        public Kind(String f, List<Long> perBucket) {
-            this(f, perBucket, perBucket.stream().mapToLong(Long::longValue).sum(), 0, 0, Percentiles.of(new long[0]));
-        }
-
-        /** @deprecated Use the constructor with all components; this one has no buckets. */
-        @Deprecated
-        public Kind(String f, long ok, long fail, long info, Percentiles latency) {
-            this(f, List.of(), ok, fail, info, latency);
-        }
-
         public long operations() {
             return ok + fail + info;
         }

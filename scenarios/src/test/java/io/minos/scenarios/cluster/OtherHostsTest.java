@@ -53,7 +53,7 @@ class OtherHostsTest {
                 cluster.start(history, new ProcessIds());
                 Nemesis nemesis = cluster.nemesis(history, new SplittableRandom(1));
                 for (String node : cluster.nodes()) {
-                    assertThat(ProcFs.describe(cluster.pid(node).orElseThrow())).startsWith("etcd");
+                    assertThat(ProcFs.describe(cluster.capabilities().pid(node).orElseThrow())).startsWith("etcd");
                 }
 
                 heal(nemesis, nemesis.inject(FaultSpec.of(FaultKind.KILL, new Target.Named(List.of("n1", "n2")))));
@@ -99,9 +99,9 @@ class OtherHostsTest {
         return program;
     }
 
-    private ClusterUnderTest cluster(Hosts hosts, FaultKind... faults) throws IOException {
+    private ManagedCluster cluster(Hosts hosts, FaultKind... faults) throws IOException {
         StoreRuns.assumeInstalled("etcd");
         var plan = new Scenario.Cluster("etcd", hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
-        return new ClusterUnderTest(new ClusterUnderTest.Plan(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1), Set.of(faults)));
+        return new ManagedCluster(new ClusterSpec(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1), Set.of(faults), false));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.scenarios.cli.StoreRuns;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -34,17 +36,17 @@ class WrappedEtcdTest {
         StoreRuns.assumeInstalled("etcd");
         Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\netcd \"$@\"\nexit $?\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        var plan = new ClusterUnderTest.Plan(new EtcdBinary(wrapper), new Scenario.Cluster("etcd", 3, Map.of(), 192 << 20), directory.resolve("nodes"),
-                Optional.empty(), new SplittableRandom(1));
+        var plan = new ClusterSpec(new EtcdBinary(wrapper), new Scenario.Cluster("etcd", 3, Map.of(), 192 << 20), directory.resolve("nodes"),
+                Optional.empty(), new SplittableRandom(1), Set.of(), false);
 
-        try (var cluster = new ClusterUnderTest(plan); var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+        try (var cluster = new ManagedCluster(plan); var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
             cluster.start(history, new ProcessIds());
             List<Long> processes = processes(cluster, "n1");
             assertThat(processes).hasSize(2);
 
-            assertThat(cluster.kill("n1")).isEqualTo(137);
+            assertThat(cluster.capabilities().get(Processes.class).kill("n1")).isEqualTo(137);
             assertThat(processes).noneMatch(ProcFs::alive);
-            cluster.start("n1");
+            cluster.capabilities().get(Processes.class).start("n1");
 
             processes = cluster.nodes().stream().flatMap(node -> processes(cluster, node).stream()).toList();
             assertThat(processes).hasSize(6);
@@ -58,9 +60,9 @@ class WrappedEtcdTest {
         }
     }
 
-    private static List<Long> processes(ClusterUnderTest cluster, String node) {
+    private static List<Long> processes(ManagedCluster cluster, String node) {
         try {
-            return ProcessTable.now().tree(cluster.pid(node).orElseThrow());
+            return ProcessTable.now().tree(cluster.capabilities().pid(node).orElseThrow());
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -2,10 +2,10 @@ package io.minos.scenarios.composer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.service.ServiceSummary;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.cli.Cli;
@@ -99,7 +99,7 @@ class TestCommandsTest {
                 .matches("http://([\\d.]+:\\d+)/\\$\\(x\\) \\1\n");
         assertThat(out().resolve("report.html")).content().contains("store.py starts", "adapter.py starts");
         assertThat(out().resolve("test-commands/work")).doesNotExist();
-        assertThat(AvailabilityReckoning.of(history).availability().windows()).isEmpty();
+        assertThat(ServiceSummary.of(history).availability().windows()).isEmpty();
         Path policy = Files.writeString(directory.resolve("policy.yaml"), "limits: {withoutSuccess: 5s}");
         assertThat(minos("gate", policy.toString(), out().toString(), "--out", directory + "/gate")).isEqualTo(2);
         assertThat(printed).contains("No counted run measured the");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.scenarios.cli.Main;
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.policy.PolicyFile;
-import io.minos.scenarios.scenario.RealRun;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.suite.SuiteFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +91,9 @@ class ExamplesTest {
         "faults.yaml", "files.yaml", "links.yaml", "packets.yaml", "operators.yaml", "disks.yaml", "failpoints.yaml",
             "experiment.yaml", "episodes.yaml"})
     void a_scenario_is_fit_for_real_nodes_and_is_read_as_it_is_written(String file) {
-        Scenario scenario = RealRun.checked(ScenarioFile.read(EXAMPLES.resolve(file)), file);
+        Scenario scenario = ScenarioFile.read(EXAMPLES.resolve(file));
+        ScenarioValidator.checked(scenario, file);
+        Plan.of(scenario, Place.of(scenario.cluster()));
 
         assertThat(ScenarioFile.parse(file, ScenarioText.full(scenario))).isEqualTo(scenario);
     }

@@ -62,7 +62,7 @@ class ReadmeTest {
     @Test
     void the_classes_that_the_pages_for_contributors_name_exist() {
         Map<String, List<Path>> sources = Manual.files().stream()
-                .filter(file -> file.toString().endsWith(".java") && !file.toString().contains("/deprecated/"))
+                .filter(file -> file.toString().endsWith(".java"))
                 .collect(Collectors.groupingBy(file -> file.getFileName().toString().replace(".java", "")));
         List<Path> pages = Manual.pages().stream()
                 .filter(page -> page.toString().matches("(.*/)?(README|CONTRIBUTING|ARCHITECTURE)\\.md")).toList();

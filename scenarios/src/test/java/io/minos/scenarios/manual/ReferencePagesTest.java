@@ -4,9 +4,9 @@ import static io.minos.scenarios.manual.GeneratedPart.assertGenerated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class ReferencePagesTest {
     void the_workloads_are_those_of_the_code() throws IOException {
         List<String> page = Files.readAllLines(WORKLOADS);
         StringBuilder text = new StringBuilder("\n| kind | what happens | needs |\n|---|---|---|\n");
-        for (Workload workload : ScenarioFile.workloads()) {
+        for (WorkloadDefinition workload : ScenarioFile.workloads()) {
             String sentence = page.stream().filter(line -> line.startsWith("| `" + workload.kind() + "` |"))
                     .map(line -> line.split("\\|", -1)[2].strip()).findFirst().orElse("");
             assertThat(sentence).as("the sentence about %s in %s", workload.kind(), WORKLOADS).endsWith(".");
@@ -64,10 +64,10 @@ class ReferencePagesTest {
     @Test
     void the_defaults_of_the_workloads_are_those_of_the_code() throws Exception {
         StringBuilder yaml = new StringBuilder("workloads:\n");
-        for (Workload workload : ScenarioFile.workloads()) {
+        for (WorkloadDefinition workload : ScenarioFile.workloads()) {
             yaml.append("  - {kind: ").append(workload.kind());
-            for (RecordComponent parameter : workload.definition().getClass().getRecordComponents()) {
-                Object value = parameter.getAccessor().invoke(workload.definition());
+            for (RecordComponent parameter : workload.getClass().getRecordComponents()) {
+                Object value = parameter.getAccessor().invoke(workload);
                 yaml.append(", ").append(parameter.getName()).append(": ")
                         .append(value instanceof Duration time ? time.toSeconds() + "s" : value);
             }

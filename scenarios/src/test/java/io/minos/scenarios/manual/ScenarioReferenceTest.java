@@ -10,10 +10,10 @@ import io.minos.checker.internal.format.Section;
 import io.minos.checker.internal.format.Types;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.workload.Meaning;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -85,8 +85,8 @@ class ScenarioReferenceTest {
 
     @Test
     void a_workload_refuses_what_lies_outside_its_stated_ranges() {
-        for (Workload workload : ScenarioFile.workloads()) {
-            Record defaults = (Record) workload.definition();
+        for (WorkloadDefinition workload : ScenarioFile.workloads()) {
+            Record defaults = (Record) workload;
             for (RecordComponent part : defaults.getClass().getRecordComponents()) {
                 Meaning range = part.getAnnotation(Meaning.class);
                 if (range == null || part.getType() != int.class) continue;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,18 +22,23 @@ class AttachedTest {
             """);
 
     private static Scenario on(String hosts) {
-        return RealRun.checked(Overrides.none().on(Optional.of(Hosts.parse("--hosts", hosts))).apply(THEIRS), "f.yaml");
+        return Overrides.none().on(Optional.of(Hosts.parse("--hosts", hosts))).apply(THEIRS);
+    }
+
+    private static Plan attached(Scenario scenario) {
+        ScenarioValidator.checked(scenario, "f.yaml");
+        return Plan.of(scenario, Endpoints.of(scenario.cluster().target()).orElseThrow(), false);
     }
 
     @Test
     void faults_of_the_network_are_left_out_unless_the_hosts_are_named() {
-        assertThat(Attached.of(RealRun.checked(THEIRS, "f.yaml")).orElseThrow().leftOut()).containsExactly("kill", "loss");
-        assertThat(Attached.of(on("{n1: ssh a, n2: ssh b}")).orElseThrow().leftOut()).containsExactly("kill");
+        assertThat(attached(THEIRS).skippedFaults().keySet()).containsExactly("kill", "loss");
+        assertThat(attached(on("{n1: ssh a, n2: ssh b}")).skippedFaults().keySet()).containsExactly("kill");
     }
 
     @Test
     void hosts_are_left_alone_if_no_fault_needs_them() {
-        assertThat(Attached.of(on("{n1: ssh a, n2: ssh b}").withFaults(List.of())).orElseThrow().scenario().cluster().hosts()).isEmpty();
+        assertThat(attached(on("{n1: ssh a, n2: ssh b}").withFaults(List.of())).scenario().cluster().hosts()).isEmpty();
     }
 
     @Test
@@ -45,23 +51,23 @@ class AttachedTest {
     @ParameterizedTest
     @ValueSource(strings = {"namespaces", "{n1: ssh a}"})
     void hosts_that_are_not_one_for_each_member_are_refused(String hosts) {
-        assertThatThrownBy(() -> Attached.of(on(hosts))).isInstanceOf(ScenarioException.class).hasMessageStartingWith("theirs: hosts must lead to each of the 2 members");
+        assertThatThrownBy(() -> attached(on(hosts))).isInstanceOf(ScenarioException.class).hasMessageStartingWith("theirs: hosts must lead to each of the 2 members");
     }
 
     @Test
     void on_a_cluster_that_runs_already_only_commands_break_anything_and_nothing_is_compacted() {
         String yaml = SMALL + "cluster: {attach: [10.0.0.1:2379, 'https://etcd-2:2379/']}\ncompactEvery: 5s\nfaults: [{kind: kill}, {kind: command, inject: a, heal: b}, {kind: kill, at: 3s}]\n";
         Scenario scenario = ScenarioFile.parse("f.yaml", yaml);
-        Attached attached = Attached.of(scenario).orElseThrow();
+        Plan attached = attached(scenario);
 
         assertThat(scenario.cluster().nodes()).isEqualTo(2);
         assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
-        assertThat(attached.endpoints()).hasToString("http://10.0.0.1:2379,https://etcd-2:2379");
-        assertThat(attached.leftOut()).containsExactly("kill");
+        assertThat(Endpoints.of(scenario.cluster().target()).orElseThrow()).hasToString("http://10.0.0.1:2379,https://etcd-2:2379");
+        assertThat(attached.skippedFaults().keySet()).containsExactly("kill");
         assertThat(attached.scenario().faults()).extracting(FaultSpec::kind).containsExactly(FaultKind.COMMAND);
         assertThat(attached.scenario().compactEvery()).isZero();
-        assertThat(Attached.of(ScenarioFile.parse("f.yaml", SMALL))).isEmpty();
-        assertThatThrownBy(() -> Attached.of(ScenarioFile.parse("f.yaml", yaml.replace("heal: b", "heal: 'kill {pid}'"))))
+        assertThat(Endpoints.of(ScenarioFile.parse("f.yaml", SMALL).cluster().target())).isEmpty();
+        assertThatThrownBy(() -> attached(ScenarioFile.parse("f.yaml", yaml.replace("heal: b", "heal: 'kill {pid}'"))))
                 .hasMessage("small: a command cannot have {pid} here, since Minos does not start the nodes; {node}, {host} and {port} are known");
     }
 }

@@ -10,12 +10,12 @@ import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.SequentialModel;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
+import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.manual.Manual;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -115,7 +115,7 @@ public class CustomWorkloadTest {
 
     @Test
     void an_exception_in_a_generator_names_the_workload_and_the_line() {
-        assertThatThrownBy(() -> ((Workload.Operating) Workload.of(new Tally())).generator()
+        assertThatThrownBy(() -> Generator.of(new Tally(), f -> true)
                 .next(new SplittableRandom(1)))
                 .hasMessageContainingAll("the generator of the workload tally threw", "at CustomWorkloadTest.java:");
     }

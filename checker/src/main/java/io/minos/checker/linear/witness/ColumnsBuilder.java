@@ -85,14 +85,6 @@ public final class ColumnsBuilder {
         part(Part.COUNT, prefixes.of(prefix), different, Math.min(told, Integer.MAX_VALUE), 0, 0);
     }
 
-    /**
-     * Ignores a watch's event, which never proved anything.
-     *
-     * @deprecated the search needs no such hints
-     */
-    @Deprecated
-    public void told(String key, @Nullable String value, long revision) {}
-
     /** Others than these operations may have made revisions, of keys that no operation touches. */
     public void others() {
         others = true;

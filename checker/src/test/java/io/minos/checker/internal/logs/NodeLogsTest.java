@@ -5,19 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Check;
-import io.minos.checker.check.FaultEffects;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.SeenLogs;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.events.OlderHistories;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,7 +145,9 @@ class NodeLogsTest {
     @ParameterizedTest
     @CsvSource({"torn-write, load, io-point power-cut", "eio, load, io-point disk-error kill", "delay, start, io-point slow-disk kill"})
     void an_io_point_amounts_to_the_faults_whose_work_it_does(String action, String during, String kinds) {
-        assertThat(FaultEffects.kinds("io-point", Map.of("action", action, "during", during))).containsExactly(kinds.split(" "));
+        assertThat(Stream.concat(Stream.of("io-point"),
+                OlderHistories.fault("io-point", Map.of("action", action, "during", during)).amountsTo().stream()))
+                .containsExactly(kinds.split(" "));
     }
 
     @Test

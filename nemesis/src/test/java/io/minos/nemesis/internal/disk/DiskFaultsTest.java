@@ -72,7 +72,7 @@ final class DiskFaultsTest {
         assumeTrue(kind.missing().isEmpty(), () -> "skipped: " + kind.text() + " " + kind.missing().orElseThrow());
         disks = NodeDisks.open(directory.resolve("disks"), List.of("n1"), 16 << 20, failing);
         cluster.putDisk("n1", disks.dataDirFromHere("n1"));
-        nemesis = new Nemesis(fabric, disks, cluster, new ListRecorder(), new SplittableRandom(7));
+        nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(7));
         return FaultSpec.of(kind, new Target.All());
     }
 

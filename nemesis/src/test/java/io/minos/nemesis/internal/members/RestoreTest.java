@@ -46,7 +46,7 @@ class RestoreTest {
         };
         Path file = directory.resolve("history.jsonl");
         try (HistoryWriter history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode())) {
-            var nemesis = new Nemesis(cluster, cluster, history, new SplittableRandom(1));
+            var nemesis = new Nemesis(cluster.capabilities(cluster), history, new SplittableRandom(1));
             nemesis.heal(nemesis.inject(FaultSpec.of(FaultKind.RESTORE, new Target.Leader())));
         }
         return new Backups().check(HistoryReader.read(file), new Budget(() -> 0, 1, 1));

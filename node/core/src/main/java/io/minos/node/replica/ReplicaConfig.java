@@ -44,17 +44,6 @@ public record ReplicaConfig(
                 snapshotBytes, catchUpEntries, watchFragmentBytes, WATCH_PROGRESS_NANOS, autoCompaction, TOKEN_TTL_NANOS, true);
     }
 
-    /** @deprecated Use the constructor that also takes {@code heapBytes}; this one sets no limit. */
-    @Deprecated
-    public ReplicaConfig(long clusterId, long memberId, RaftConfig raft, long tickNanos, long electionTimeoutNanos,
-            long requestTimeoutNanos, long quotaBytes, long snapshotCount, long snapshotBytes, int catchUpEntries,
-            int watchFragmentBytes, long watchProgressNanos, AutoCompaction autoCompaction, long tokenTtlNanos,
-            boolean strictReconfigCheck) {
-        this(clusterId, memberId, raft, tickNanos, electionTimeoutNanos, requestTimeoutNanos, quotaBytes, Long.MAX_VALUE,
-                snapshotCount, snapshotBytes, catchUpEntries, watchFragmentBytes, watchProgressNanos, autoCompaction,
-                tokenTtlNanos, strictReconfigCheck);
-    }
-
     /** etcd's {@code --auto-compaction-mode} and {@code -retention}. {@code retention} 0: off; revisions or nanoseconds. */
     public record AutoCompaction(Mode mode, long retention) {
         public enum Mode { PERIODIC, REVISION }

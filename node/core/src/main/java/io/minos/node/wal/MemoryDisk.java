@@ -34,7 +34,6 @@ public final class MemoryDisk {
     private Optional<MemoryWal> log = Optional.empty();
 
     private volatile boolean full;
-    private volatile boolean reserve = true;
     private long capacityBytes = Long.MAX_VALUE;
     private boolean failing;
 
@@ -183,16 +182,6 @@ public final class MemoryDisk {
         full = value;
     }
 
-    /**
-     * Sets what {@link Wal#hasReserve} returns while there is space. Any thread may call it.
-     *
-     * @deprecated Use {@link #capacityBytes}, with which the reserve runs out as it does on a real disk.
-     */
-    @Deprecated
-    public void reserve(boolean value) {
-        reserve = value;
-    }
-
     /** How much the log may take, at least four segments and 4 KiB: a disk that really fills, and has space again after a release. */
     public void capacityBytes(long bytes) {
         if (bytes < 4L * segmentBytes + MARK_BYTES) {
@@ -209,7 +198,7 @@ public final class MemoryDisk {
     // ---- for the log on it
 
     boolean hasReserve() {
-        return reserve && !full && sizeBytes + 2L * segmentBytes + MARK_BYTES <= capacityBytes;
+        return !full && sizeBytes + 2L * segmentBytes + MARK_BYTES <= capacityBytes;
     }
 
     void checkRoomForBatch(long bytes) throws NoSpaceException {

@@ -2,7 +2,6 @@ package io.minos.node.front;
 
 import io.minos.node.config.ClientConnections;
 import io.minos.node.front.connection.Connectors;
-import io.minos.node.front.port.ClientPort;
 import io.minos.node.tls.Tls;
 import io.minos.node.transport.internal.ConnectionLimits;
 import java.io.Closeable;
@@ -187,19 +186,5 @@ public final class Front implements AutoCloseable {
         ConnectionLimits.serve(server, handler, shareOfFiles);
         server.setErrorHandler(served.errors());
         return server;
-    }
-
-    /** @deprecated Use {@link ClientPort#bind}. */
-    @Deprecated
-    public static Front bind(Options options, Backend backend, Optional<V2Backend> v2) throws IOException {
-        return ClientPort.bind(options, backend, v2);
-    }
-
-    /** @deprecated Use {@link ClientPort#bind}, and then {@link #serve}. */
-    @Deprecated
-    public static Front start(Options options, Backend backend) throws IOException {
-        Front front = ClientPort.bind(options, backend, Optional.empty());
-        front.serve();
-        return front;
     }
 }

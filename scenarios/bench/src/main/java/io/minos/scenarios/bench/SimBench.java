@@ -2,11 +2,15 @@ package io.minos.scenarios.bench;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.txn.internal.check.TxnWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -17,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -61,10 +64,10 @@ public final class SimBench {
     }
 
     private static SimulatedScenario quiet() {
-        List<Workload> workloads = List.of(new Workload.Register(4, 5, 120), new Workload.Set(2, 300), new Workload.Txn(2, 3, 3, 60),
-                new Workload.Watch(4, 1, Duration.ofSeconds(4)));
-        var scenario = new Scenario("quiet", "", new Scenario.Cluster("reference", NODES, Map.of(), 1 << 30), workloads, List.of(), LOAD, RATE, 8,
-                Duration.ofSeconds(3), Duration.ofSeconds(15), List.of(), OptionalLong.empty());
+        List<WorkloadDefinition> workloads = List.of(new RegisterWorkload(4, 5, 120, 0, 0), new SetWorkload(2, 300), new TxnWorkload(2, 3, 3, 60),
+                new WatchWorkload(4, 1, Duration.ofSeconds(4), false, false, 1, 0, false));
+        var scenario = Scenario.plain("quiet", "", new Scenario.Cluster("reference", NODES, Map.of(), 1 << 30), workloads, List.of(), LOAD, RATE, 8,
+                Duration.ofSeconds(3), Duration.ofSeconds(15));
         return SimulatedScenario.inQuietWorld(scenario, Duration.ofSeconds(60), 2);
     }
 

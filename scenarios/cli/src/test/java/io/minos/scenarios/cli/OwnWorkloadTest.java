@@ -103,7 +103,7 @@ class OwnWorkloadTest {
         register(TicketWorkload.class.getName());
         Scenario scenario = ScenarioFile.parse("test", "name: tickets\nworkloads: [{kind: ticket, dispensers: 5}]");
 
-        assertThat(scenario.definitions()).containsExactly(new TicketWorkload(2, 5));
+        assertThat(scenario.workloads()).containsExactly(new TicketWorkload(2, 5));
         assertThat(ScenarioFile.parse("again", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
@@ -116,7 +116,7 @@ class OwnWorkloadTest {
 
     private static List<List<WorkloadDefinition>> drawn() {
         var draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of());
-        return LongStream.rangeClosed(1, 8).mapToObj(seed -> draw.draw(seed).scenario().definitions()).toList();
+        return LongStream.rangeClosed(1, 8).mapToObj(seed -> draw.draw(seed).scenario().workloads()).toList();
     }
 
     @Test

@@ -57,7 +57,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
             RandomGenerator random) {
         this(program, scenario.cluster(), directory, toxiproxy, random, kinds(program, scenario),
                 scenario.allFaults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
-                imposedFlags(program, scenario), scenario.definitions());
+                imposedFlags(program, scenario), scenario.workloads());
     }
 
     private static Set<FaultKind> kinds(StoreProgram program, Scenario scenario) {

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Brings a project up as {@code compose up --wait} would: by {@code depends_on}, health checks and restart policies.
  * Afterwards it keeps up the services that no fault hits, and the exits of the others go into the history.
  */
-final class ContainerStart {
+public final class ContainerStart {
     private static final Logger logger = LoggerFactory.getLogger(ContainerStart.class);
     private static final Duration WITHIN = Duration.ofMinutes(5);
     private static final Duration LISTENS_WITHIN = Duration.ofSeconds(90);
@@ -61,7 +61,7 @@ final class ContainerStart {
     }
 
     /** Starts a project outside of a run; see {@link TrialStart.Starter}. */
-    static Closeable withoutRun(ComposeProject project, ComposeSection section, Path logs,
+    public static Closeable withoutRun(ComposeProject project, ComposeSection section, Path logs,
             BiConsumer<String, Integer> exits) throws IOException {
         Map<String, ContainerNode> containers = new HashMap<>();
         var start = new ContainerStart(project, section, containers);

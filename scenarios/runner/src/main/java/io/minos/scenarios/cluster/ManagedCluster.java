@@ -14,7 +14,6 @@ import io.minos.checker.internal.shape.ValueEncoding;
 import io.minos.client.Outcome;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.client.internal.EncodedStore;
-import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
@@ -55,7 +54,6 @@ import io.minos.scenarios.cluster.internal.NodeStates;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StoreLeaders;
 import io.minos.scenarios.container.internal.ComposeProgram;
-import io.minos.scenarios.container.internal.TrialStart;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.identity.internal.BuildSource;
@@ -135,16 +133,6 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private boolean checksForBypass;
     private boolean mayStartAgain;
     private boolean closed;
-
-    /**
-     * Returns how {@code init} starts a Compose project, which is as a run does.
-     *
-     * @deprecated This method was released by mistake, and its result is an internal type. Only Minos itself calls it.
-     */
-    @Deprecated(since = "0.4.0")
-    public static TrialStart.Starter trialStarter() {
-        return ContainerStart::withoutRun;
-    }
 
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
     public ManagedCluster(ClusterSpec spec) throws IOException {
@@ -330,7 +318,6 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     }
 
     /** Creates the nemesis of this cluster. */
-    @SuppressWarnings("deprecation") // The method is deprecated for users, and not for Minos.
     public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
         Nemesis nemesis = new Nemesis(capabilities, recorder, random);
         processes.mayBeIsolatedWhile(nemesis::maySeparateNodes);
@@ -438,7 +425,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     @Override
     public boolean answers(Operation operation) {
         return operation.asked() instanceof CustomAction ? answers(F.CUSTOM) : answers(operation.f()) && spec.program().support().supports(operation)
-                && store.answers(PlugInStore.adapt(operation, store));
+                && store.answers(operation);
     }
 
     @Override
@@ -477,8 +464,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     }
 
     private Store client(String node, Function<String, Store> connect) {
-        Function<String, Store> adapted = one -> PlugInStore.adapt(connect.apply(one));
-        Store client = ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, adapted) : adapted.apply(node);
+        Store client = ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, connect) : connect.apply(node);
         // Without workloads the requests are a JUnit test's own, whose values go as they are.
         return spec.workloads().isEmpty() ? client : new EncodedStore(client, encoding);
     }

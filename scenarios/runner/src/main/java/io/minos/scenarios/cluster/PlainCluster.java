@@ -112,17 +112,4 @@ public final class PlainCluster implements Closeable {
         FileTrees.delete(directory);
         atShutdown.cancel();
     }
-
-    /** @deprecated Use the overload that takes a {@link StoreProgram}. */
-    @Deprecated
-    public static PlainCluster start(NodeBinary binary, int nodes, Path directory, HttpTransport http) throws IOException {
-        return start((StoreProgram) binary, nodes, directory, http);
-    }
-
-    /** @deprecated Use the overload that takes a {@link StoreProgram}. */
-    @Deprecated
-    public static PlainCluster start(NodeBinary binary, int nodes, Path directory, boolean tls, Predicate<String> isReady)
-            throws IOException {
-        return start((StoreProgram) binary, nodes, directory, tls, isReady);
-    }
 }

@@ -7,6 +7,7 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
@@ -20,7 +21,6 @@ import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreProgram;
@@ -130,11 +130,11 @@ public final class Doctor {
             attempt("read", messages::read);
             attempt("cas", messages::cas);
         }
-        for (Workload workload : workloads()) {
+        for (WorkloadDefinition workload : workloads()) {
             if (workload.kind().equals(F.TEST_COMMANDS)) {
                 report(Diagnosis.skipped(workload.kind(), "only a run tries test commands"));
-            } else if (workload instanceof Workload.Operating operating && workload.missing(cluster::answers).isEmpty()) {
-                attempt(workload.kind(), () -> messages.workload(operating));
+            } else if (workload.share() > 0 && workload.missing(cluster::answers).isEmpty()) {
+                attempt(workload.kind(), () -> messages.workload(workload));
             }
         }
         if (cluster.answers(F.WATCH)) {
@@ -180,9 +180,9 @@ public final class Doctor {
     }
 
     /** Returns the general workloads, and those that are the scenario's own. */
-    private List<Workload> workloads() {
-        Map<String, Workload> byKind = new LinkedHashMap<>();
-        ScenarioFile.workloads().stream().filter(workload -> !(workload.definition() instanceof CustomWorkload))
+    private List<WorkloadDefinition> workloads() {
+        Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
+        ScenarioFile.workloads().stream().filter(workload -> !(workload instanceof CustomWorkload))
                 .forEach(workload -> byKind.put(workload.kind(), workload));
         scenario.workloads().forEach(workload -> byKind.putIfAbsent(workload.kind(), workload));
         return List.copyOf(byKind.values());

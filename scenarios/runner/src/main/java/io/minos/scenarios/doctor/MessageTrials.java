@@ -7,6 +7,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.Answer;
@@ -17,7 +18,6 @@ import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.workload.internal.WorkloadProbes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -118,11 +118,11 @@ final class MessageTrials {
     }
 
     /** Sends what the workload's generator asks for; each kind of request must be answered at least once. */
-    Diagnosis workload(Workload.Operating workload) {
-        Workload.Operating alone = workload;
-        if (workload.definition() instanceof EtcdWorkload own) {
+    Diagnosis workload(WorkloadDefinition workload) {
+        WorkloadDefinition alone = workload;
+        if (workload instanceof EtcdWorkload own) {
             if (own.hasUsers()) return Diagnosis.skipped(workload.kind(), "only a run turns authentication on");
-            alone = (Workload.Operating) Workload.of(own.forOneClient());
+            alone = own.forOneClient();
         }
         RecordedStore client = clients.at(first);
         try {
@@ -132,9 +132,9 @@ final class MessageTrials {
         }
     }
 
-    private Diagnosis workload(Workload.Operating workload, RecordedStore client) {
+    private Diagnosis workload(WorkloadDefinition workload, RecordedStore client) {
         Map<String, Outcome<Answer>> best = new LinkedHashMap<>();
-        Generator generator = workload.generator(cluster::answers);
+        Generator generator = Generator.of(workload, cluster::answers);
         var random = new SplittableRandom(1);
         int errors = 0;
         // A rare kind of request may have met a timeout or a conflict, so it gets further turns.
@@ -149,7 +149,7 @@ final class MessageTrials {
                 errors += best.get(step.operation().f()).success().isPresent() ? 0 : 1;
             }
         }
-        if (workload.definition() instanceof CustomWorkload own) { // Its rare operations get their turn too.
+        if (workload instanceof CustomWorkload own) { // Its rare operations get their turn too.
             new WorkloadProbes(List.of(own)).samples(own).forEach(request ->
                     best.computeIfAbsent(request.f(), f -> clients.send(first, Operation.request(request))));
         }

@@ -1,8 +1,8 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.draw.internal.Condition;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Odds;
 import java.util.function.Function;
 
@@ -30,10 +30,10 @@ record Dimensions(boolean aged, int valueBytes, boolean contended, boolean bareM
                 isStorm && dice.apply("healing").chance(Odds.STORM_WITH_BARE_MAJORITY));
     }
 
-    Workload applyTo(Workload workload) {
-        if (!(workload.definition() instanceof RegisterWorkload registers)) return workload;
-        return Workload.of(new RegisterWorkload(registers.share(), contended ? 1 : registers.keys(),
-                registers.operationsPerKey(), valueBytes > 0 ? valueBytes : registers.valueBytes(), registers.lastingKeys()));
+    WorkloadDefinition applyTo(WorkloadDefinition workload) {
+        if (!(workload instanceof RegisterWorkload registers)) return workload;
+        return new RegisterWorkload(registers.share(), contended ? 1 : registers.keys(),
+                registers.operationsPerKey(), valueBytes > 0 ? valueBytes : registers.valueBytes(), registers.lastingKeys());
     }
 
     /** The history has each value several times over, so large values keep the usual rate. */

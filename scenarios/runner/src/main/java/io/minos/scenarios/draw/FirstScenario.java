@@ -1,12 +1,12 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /** Builds the first run of a hunt: faults that measure the store, high contention, and then a storm. */
@@ -37,21 +36,21 @@ final class FirstScenario {
      *
      * @param storms whether a round of a storm follows that episode
      */
-    static Scenario of(Setup setup, List<Workload> judged, List<FaultSpec> recording, boolean storms) {
+    static Scenario of(Setup setup, List<WorkloadDefinition> judged, List<FaultSpec> recording, boolean storms) {
         Subject subject = setup.subject();
-        List<Workload> load = judged.stream().filter(one -> CONTENDED.contains(one.kind())
-                || (subject.ownWorkloads().contains(one) && StormDraw.suits(one) && !(one instanceof Workload.Watch)))
+        List<WorkloadDefinition> load = judged.stream().filter(one -> CONTENDED.contains(one.kind())
+                || (subject.ownWorkloads().contains(one) && StormDraw.suits(one) && !(one instanceof WatchWorkload)))
                 .map(StormDraw::lean).toList();
-        boolean isLean = load.stream().anyMatch(Workload.Operating.class::isInstance);
+        boolean isLean = load.stream().anyMatch(one -> one.share() > 0);
         // Without replicas, what a store can lose is mostly on its disk.
         Setup stormy = setup.isReplicated() ? setup.withoutRecordedDisks() : setup;
         List<FaultSpec> storm = !(storms && isLean && StormDraw.applies(setup)) ? List.of()
                 : StormDraw.outages(Dice.of(0, "first storm"), stormy, StormDraw.RATE);
         Scenario base = subject.scenario();
-        return new Scenario(ScenarioDraw.NAME, "the first run of a hunt", base.cluster(),
+        return Scenario.plain(ScenarioDraw.NAME, "the first run of a hunt", base.cluster(),
                 isLean ? load : base.workloads(), storm, storm.isEmpty() ? Duration.ofMillis(200) : STORM, RATE,
-                CLIENTS + WorkloadDraw.waitingClients(load), base.timeout(), Duration.ZERO, List.of(), Map.of(),
-                OptionalLong.empty(), Experiment.NONE, subject.promises(setup.nodes()), base.avoidKnownBugs())
+                CLIENTS + WorkloadDraw.waitingClients(load), base.timeout(), Duration.ZERO)
+                .withPromises(subject.promises(setup.nodes())).avoidingKnownBugs(base.avoidKnownBugs())
                 .withShapes(base.shapes()).withEpisodes(List.of(
                         new Episode("contention and measurements", new Target.Any(), steps(setup, recording), true)));
     }

@@ -5,6 +5,8 @@ import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
@@ -12,12 +14,10 @@ import io.minos.scenarios.draw.internal.Condition;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Connections;
-import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StorePace;
@@ -52,7 +52,7 @@ public final class ScenarioDraw {
     private final Subject subject;
     private final MixedVersions versions;
     private final Map<String, String> unsupportedWorkloads;
-    private final List<Workload> workloads;
+    private final List<WorkloadDefinition> workloads;
     private final Set<String> typicalWorkloads;
     private final List<FaultRecipe> ownFaults;
     private final SettingsDraw settings;
@@ -175,14 +175,14 @@ public final class ScenarioDraw {
         Map<String, String> flags = flags(profile, dice.apply("settings"), hasBallast(seed), slowdown);
         Subject configured = subject.with(flags);
         Dimensions dimensions = Dimensions.of(dice, profile, subject);
-        List<Workload> dealt = deal.at(seed - 1).stream().filter(judged(configured.promises())::contains).toList();
+        List<WorkloadDefinition> dealt = deal.at(seed - 1).stream().filter(judged(configured.promises())::contains).toList();
         boolean dropsWatch = dice.apply("watch").chance(Odds.RUN_DROPS_WATCH) && !profile.workloads.contains("watch")
                 && subject.program().filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS)).isPresent();
-        List<Workload> judged = judged(configured.promises()).stream()
-                .filter(one -> !(dropsWatch && one instanceof Workload.Watch) || dealt.contains(one)).toList();
+        List<WorkloadDefinition> judged = judged(configured.promises()).stream()
+                .filter(one -> !(dropsWatch && one instanceof WatchWorkload) || dealt.contains(one)).toList();
         boolean light = dice.apply("light").chance(profile.lightShare) && WorkloadDraw.forLightLoad(dealt).equals(dealt)
-                && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
-        List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
+                && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(one -> one.share() > 0);
+        List<WorkloadDefinition> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
                 .filter(workload -> hasBallast(seed) || !StormDraw.slowsRestarts(workload)
                         || subject.ownWorkloads().contains(workload))
                 .map(workload -> (((storm && isReplicated()) || profile == RunProfile.TOUR)
@@ -213,12 +213,11 @@ public final class ScenarioDraw {
                 dimensions);
         String description = "profile " + profile.text() + ", drawn from seed " + seed
                 + (slowdown > 1 ? " for a slowdown of " + slowdown : "");
-        Scenario whole = new Scenario(NAME, description, cluster, setup.workloads(), drawn.faults(),
-                pace.duration(drawn, setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery(),
+        Scenario whole = Scenario.plain(NAME, description, cluster, setup.workloads(), drawn.faults(),
+                pace.duration(drawn, setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery())
                 // Limits are meant for single faults, and not for a storm or a saturated store.
-                List.of(), storm || faults.isEmpty() ? Map.of() : base.limits(),
-                OptionalLong.of(seed), Experiment.NONE,
-                subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
+                .withLimits(storm || faults.isEmpty() ? Map.of() : base.limits()).withSeed(OptionalLong.of(seed))
+                .withPromises(subject.with(cluster.flags()).promises(nodes)).avoidingKnownBugs(base.avoidKnownBugs())
                 .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes)
                 // An aged store would not fit into a quota that was made small for filling.
                 .withAged(dimensions.aged() && cluster.diskBytes() == base.cluster().diskBytes());
@@ -253,7 +252,7 @@ public final class ScenarioDraw {
         return Optional.of((toLimits ? accepted : RunShapes.of(drawn, accepted)).words());
     }
 
-    private Setup setup(Subject configured, int nodes, List<Workload> load, boolean light) {
+    private Setup setup(Subject configured, int nodes, List<WorkloadDefinition> load, boolean light) {
         IoPointDraw points = ioPointsByPromises.computeIfAbsent(configured.promises(),
                 any -> new IoPointDraw(configured, learned));
         List<FaultRecipe> allowed = recipesByPromisesAndNodes.computeIfAbsent(Map.entry(configured.promises(), nodes),
@@ -270,20 +269,20 @@ public final class ScenarioDraw {
     }
 
     /** The drawn flags may weaken the guarantees so far that no check applies to a workload. */
-    private List<Workload> judged(Guarantees promises) {
-        return workloads.stream().filter(workload -> workload.definition()
+    private List<WorkloadDefinition> judged(Guarantees promises) {
+        return workloads.stream().filter(workload -> workload
                 .whyUnjudged(promises, subject.offer().notJudged(), subject.offer()::supports).isEmpty()).toList();
     }
 
-    private List<Workload> load(Dice dice, List<Workload> judged, List<Workload> dealt, boolean light,
+    private List<WorkloadDefinition> load(Dice dice, List<WorkloadDefinition> judged, List<WorkloadDefinition> dealt, boolean light,
             RunProfile profile) {
         if (workloads.isEmpty()) {
             return List.of();
         }
-        List<Workload> few = judged.stream().filter(one -> dealt.contains(one) || subject.ownWorkloads().contains(one)
+        List<WorkloadDefinition> few = judged.stream().filter(one -> dealt.contains(one) || subject.ownWorkloads().contains(one)
                 || profile.workloads.contains(one.kind()) || (typicalWorkloads.contains(one.kind()) && StormDraw.suits(one))).toList();
         if (Set.of(RunProfile.STORM, RunProfile.CONTENTION, RunProfile.TOUR).contains(profile)
-                && few.stream().anyMatch(Workload.Operating.class::isInstance)) {
+                && few.stream().anyMatch(one -> one.share() > 0)) {
             return WorkloadDraw.of(dice, few, subject.ownWorkloads(), profile.workloads, typicalWorkloads, dealt);
         }
         return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(judged) : judged, subject.ownWorkloads(),
@@ -300,8 +299,8 @@ public final class ScenarioDraw {
         return subject.with(flags).promises();
     }
 
-    private long diskBytes(List<FaultSpec> faults, List<Workload> load) {
-        long ballast = load.stream().map(Workload::definition)
+    private long diskBytes(List<FaultSpec> faults, List<WorkloadDefinition> load) {
+        long ballast = load.stream()
                 .mapToLong(workload -> workload instanceof BallastWorkload cold ? cold.bytes() : 0).sum();
         boolean fills = faults.stream().anyMatch(fault -> fault.kind().definition().has(FaultTrait.FILLS_DISK));
         long given = subject.scenario().cluster().diskBytes();

@@ -10,7 +10,6 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.scenarios.plan.Offer;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.store.Backends;
 import java.util.List;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  * @param light whether the load is much lighter than the one with which the I/O points were learned
  * @param allowed the recipes whose faults the cluster can have and the store's guarantees cover
  */
-record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light, List<FaultRecipe> allowed,
+record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boolean light, List<FaultRecipe> allowed,
         IoPointDraw points) {
     Offer offer() {
         return subject.offer(nodes);
@@ -115,7 +114,7 @@ record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light
     }
 
     private boolean hasTrait(WorkloadDefinition.Trait trait) {
-        return workloads.stream().anyMatch(workload -> workload.definition().traits().contains(trait));
+        return workloads.stream().anyMatch(workload -> workload.traits().contains(trait));
     }
 
     List<String> names() {

@@ -14,7 +14,6 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.scenarios.draw.internal.Condition;
 import io.minos.scenarios.draw.internal.FaultFamily;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
@@ -87,24 +86,24 @@ final class StormDraw {
         return setup.has(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.KILL);
     }
 
-    static boolean slowsRestarts(Workload workload) {
-        return workload.definition() instanceof BallastWorkload;
+    static boolean slowsRestarts(WorkloadDefinition workload) {
+        return workload instanceof BallastWorkload;
     }
 
-    static boolean suits(Workload workload) {
+    static boolean suits(WorkloadDefinition workload) {
         return !slowsRestarts(workload) && !needsCalm(workload);
     }
 
     /** Each election lets every lease begin anew. */
-    static boolean needsCalm(Workload workload) {
-        return workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS);
+    static boolean needsCalm(WorkloadDefinition workload) {
+        return workload.traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS);
     }
 
     /** Leaves the processors to elections and restarts. Few registers are soon used up, so each round has fresh ones. */
-    static Workload lean(Workload workload) {
-        if (workload.definition() instanceof RegisterWorkload registers) {
-            return Workload.of(new RegisterWorkload(registers.share(), Math.min(KEYS_MAX, registers.keys()),
-                    registers.operationsPerKey(), 0, registers.lastingKeys()));
+    static WorkloadDefinition lean(WorkloadDefinition workload) {
+        if (workload instanceof RegisterWorkload registers) {
+            return new RegisterWorkload(registers.share(), Math.min(KEYS_MAX, registers.keys()),
+                    registers.operationsPerKey(), 0, registers.lastingKeys());
         }
         // A request of a megabyte outlasts a storm's short election timeouts, and the writes behind it all time out.
         return WorkloadDraw.slowed(WorkloadDraw.withoutLargeRequests(workload), 3);
@@ -117,7 +116,7 @@ final class StormDraw {
         setup.recipes(recipe -> !recipe.isOwn())
                 .forEach(recipe -> FaultFamily.of(recipe.kind()).map(FaultFamily::condition).ifPresent(all::add));
         all.add(Condition.AGED);
-        if (setup.workloads().stream().anyMatch(one -> one.definition() instanceof RegisterWorkload)) {
+        if (setup.workloads().stream().anyMatch(one -> one instanceof RegisterWorkload)) {
             all.addAll(List.of(Condition.LARGE_VALUES, Condition.CONTENTION));
         }
         if (setup.canCrash()) all.add(Condition.STARTING);

@@ -3,6 +3,7 @@ package io.minos.scenarios.draw;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.profile.StateCause;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.DrawRule;
@@ -12,11 +13,9 @@ import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Endpoints;
-import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.StorePace;
 import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.store.ClusterShape;
@@ -31,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -115,7 +113,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
                 || (generatesLoad() && ProgramProfile.of(program.orElseThrow().profile()).isAvailableWithMajority());
     }
 
-    List<Workload> ownWorkloads() {
+    List<WorkloadDefinition> ownWorkloads() {
         return nodeCounts.isEmpty() ? List.of() : scenario.workloads();
     }
 
@@ -128,17 +126,17 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     /** Returns the kinds of workload in the store's default scenario, if its profile names one. */
     Set<String> typicalWorkloads() {
         return program.flatMap(store -> ProgramProfile.of(store.profile()).scenario()).stream()
-                .flatMap(name -> Catalogue.scenario(name).workloads().stream()).map(Workload::kind)
+                .flatMap(name -> Catalogue.scenario(name).workloads().stream()).map(WorkloadDefinition::kind)
                 .collect(Collectors.toSet());
     }
 
     /** Returns the file's workloads, and every other kind that hunts draw. */
-    List<Workload> workloads() {
+    List<WorkloadDefinition> workloads() {
         if (hasTestCommands()) {
             return ownWorkloads();
         }
-        Map<String, Workload> byKind = new LinkedHashMap<>();
-        ScenarioFile.workloads().stream().filter(workload -> workload.definition().huntDraw().chance() > 0)
+        Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
+        ScenarioFile.workloads().stream().filter(workload -> workload.huntDraw().chance() > 0)
                 .forEach(workload -> byKind.put(workload.kind(), workload));
         ownWorkloads().forEach(workload -> byKind.put(workload.kind(), workload));
         return List.copyOf(byKind.values());
@@ -146,7 +144,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** Test commands may model the whole store, so a hunt adds no writes of its own to them. */
     boolean hasTestCommands() {
-        return ownWorkloads().stream().anyMatch(workload -> workload.definition() instanceof TestCommandsWorkload);
+        return ownWorkloads().stream().anyMatch(workload -> workload instanceof TestCommandsWorkload);
     }
 
     boolean hasBackends() {
@@ -214,9 +212,9 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
         if (program.isEmpty()) {
             workloads().forEach(workload -> reasons.put(workload.kind(), "Maelstrom's workload runs instead"));
         } else {
-            reasons.putAll(Plan.of(new Scenario(scenario.name(), "", scenario.cluster(), workloads(),
+            reasons.putAll(Plan.of(Scenario.plain(scenario.name(), "", scenario.cluster(), workloads(),
                     List.of(), scenario.duration(), scenario.rate(), 1, scenario.timeout(),
-                    Duration.ZERO, List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, promises(), false),
+                    Duration.ZERO).withPromises(promises()),
                     offer).skippedWorkloads());
         }
         return reasons;

@@ -1,6 +1,9 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -8,10 +11,8 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.RunShapes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,10 +55,10 @@ final class SweepScenario {
         built.addOperatorActions(); // A second compaction has the files of the first one to replace.
         built.add(FaultKind.ROLLING_RESTART, new Target.Any(), REST);
         built.add(FaultKind.KILL, new Target.All(), STEP);
-        Scenario run = new Scenario(subject.name(), subject.description(), subject.cluster(), workloads(subject, offer),
+        Scenario run = Scenario.plain(subject.name(), subject.description(), subject.cluster(), workloads(subject, offer),
                 built.faults, built.at, Math.min(RATE_MAX, subject.rate()),
-                Math.max(CLIENTS, subject.cluster().nodes()), subject.timeout(), Duration.ZERO, List.of(), Map.of(),
-                subject.seed(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
+                Math.max(CLIENTS, subject.cluster().nodes()), subject.timeout(), Duration.ZERO)
+                .withSeed(subject.seed()).withPromises(subject.promises()).avoidingKnownBugs(subject.avoidKnownBugs());
         return run.withShapes(subject.shapes().or(() -> largeValues(run)));
     }
 
@@ -88,10 +89,10 @@ final class SweepScenario {
     }
 
     /** A set shows every lost write, and registers overwrite and delete, which gives a compaction its work. */
-    private static List<Workload> workloads(Scenario subject, Offer offer) {
-        List<Workload> kept = new ArrayList<>(subject.workloads());
+    private static List<WorkloadDefinition> workloads(Scenario subject, Offer offer) {
+        List<WorkloadDefinition> kept = new ArrayList<>(subject.workloads());
         kept.removeIf(workload -> !Plan.canSweep(workload));
-        for (Workload added : List.of(new Workload.Set(), new Workload.Register())) {
+        for (WorkloadDefinition added : List.of(new SetWorkload(), new RegisterWorkload())) {
             if (added.missing(offer::supports).isEmpty() && kept.stream().noneMatch(added.getClass()::isInstance)) {
                 kept.add(added);
             }

@@ -1,9 +1,10 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,22 +18,22 @@ final class WorkloadDeal {
     /** Few runs are sweeps. */
     private static final int HANDS_OF_SWEEPS = 2;
 
-    private final List<Workload> workloads;
+    private final List<WorkloadDefinition> workloads;
     private final Deck<RunProfile> profiles;
 
     /**
      * Workloads that rule out a light load share a hand, so that most runs can still be light. So do those with the
      * same threats, so that a run needs few further faults.
      */
-    WorkloadDeal(List<Workload> workloads, Deck<RunProfile> profiles) {
-        List<Workload> light = WorkloadDraw.forLightLoad(workloads);
-        this.workloads = workloads.stream().sorted(Comparator.comparing((Workload one) -> !light.contains(one))
+    WorkloadDeal(List<WorkloadDefinition> workloads, Deck<RunProfile> profiles) {
+        List<WorkloadDefinition> light = WorkloadDraw.forLightLoad(workloads);
+        this.workloads = workloads.stream().sorted(Comparator.comparing((WorkloadDefinition one) -> !light.contains(one))
                 .thenComparing(one -> threats(one).toString())).toList();
         this.profiles = profiles;
     }
 
     /** Returns the workloads that the run at this position in the deck of profiles must have. */
-    List<Workload> at(long position) {
+    List<WorkloadDefinition> at(long position) {
         Deck.Card<RunProfile> card = profiles.at(position);
         if (card.choice() == RunProfile.SWEEP) {
             return hand(workloads.stream().filter(Plan::canSweep).filter(workload -> !StormDraw.slowsRestarts(workload))
@@ -43,7 +44,7 @@ final class WorkloadDeal {
         if (card.choice() == RunProfile.STORM || card.choice() == RunProfile.CONTENTION) {
             // Under contention, a store may have discarded every old revision that a session asks for.
             return hand(workloads.stream().filter(StormDraw::suits).filter(workload -> card.choice() == RunProfile.STORM
-                    || !(workload instanceof Workload.Sessions)).toList(), card.visit(), HANDS);
+                    || !(workload instanceof SessionsWorkload)).toList(), card.visit(), HANDS);
         }
         return !takesTurn(card.choice()) ? List.of()
                 : hand(workloads, profiles.countBefore(position, WorkloadDeal::takesTurn), HANDS);
@@ -55,14 +56,14 @@ final class WorkloadDeal {
                 RunProfile.TOUR).contains(profile);
     }
 
-    private static List<Workload> hand(List<Workload> all, long turn, int hands) {
+    private static List<WorkloadDefinition> hand(List<WorkloadDefinition> all, long turn, int hands) {
         int hand = Math.floorMod(turn, hands);
         return all.subList(hand * all.size() / hands, (hand + 1) * all.size() / hands);
     }
 
-    static List<FaultKind> threats(Workload workload) {
+    static List<FaultKind> threats(WorkloadDefinition workload) {
         try {
-            return workload.definition().threats().stream().map(FaultKind::parse).toList();
+            return workload.threats().stream().map(FaultKind::parse).toList();
         } catch (IllegalArgumentException e) {
             throw new ScenarioException("the threats of the workload " + workload.kind() + ": " + e.getMessage());
         }

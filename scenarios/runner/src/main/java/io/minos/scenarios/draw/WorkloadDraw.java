@@ -6,7 +6,6 @@ import io.minos.checker.internal.workload.register.ReadersWorkload;
 import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,29 +37,29 @@ final class WorkloadDraw {
      * @param typical the kinds that are drawn often, however rare they are on other stores
      * @param dealt those of the supported workloads whose turn it is
      */
-    static List<Workload> of(Dice dice, List<Workload> supported, List<Workload> own, Set<String> always,
-            Set<String> typical, List<Workload> dealt) {
-        List<WorkloadDefinition> written = own.stream().filter(supported::contains).map(Workload::definition).toList();
+    static List<WorkloadDefinition> of(Dice dice, List<WorkloadDefinition> supported, List<WorkloadDefinition> own, Set<String> always,
+            Set<String> typical, List<WorkloadDefinition> dealt) {
+        List<WorkloadDefinition> written = own.stream().filter(supported::contains).toList();
         boolean asWritten = !written.isEmpty() && dice.chance(Odds.WORKLOADS_AS_WRITTEN);
         Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
         if (!(asWritten && dice.chance(Odds.WORKLOADS_ALONE) && always.isEmpty() && sharing(written) > 0)) {
-            registered(dice, supported.stream().map(Workload::kind).collect(Collectors.toSet()), always, typical)
+            registered(dice, supported.stream().map(WorkloadDefinition::kind).collect(Collectors.toSet()), always, typical)
                     .forEach(workload -> byKind.put(workload.kind(), workload));
         }
         for (WorkloadDefinition workload : written) {
             byKind.put(workload.kind(), asWritten ? workload : workload.huntDraw().parameters().apply(dice));
         }
-        dealt.stream().map(Workload::definition).forEach(workload ->
+        dealt.stream().forEach(workload ->
                 byKind.computeIfAbsent(workload.kind(), kind -> workload.huntDraw().parameters().apply(dice)));
         Set<String> kept = new HashSet<>(always);
-        Stream.concat(own.stream(), dealt.stream()).map(Workload::kind).forEach(kept::add);
+        Stream.concat(own.stream(), dealt.stream()).map(WorkloadDefinition::kind).forEach(kept::add);
         makeRoom(byKind, kept);
-        dealt.forEach(workload -> addPartner(workload.definition(), byKind, supported));
+        dealt.forEach(workload -> addPartner(workload, byKind, supported));
         if (sharing(byKind.values()) == 0) {
-            supported.forEach(workload -> byKind.putIfAbsent(workload.kind(), workload.definition()));
+            supported.forEach(workload -> byKind.putIfAbsent(workload.kind(), workload));
         }
         List<WorkloadDefinition> drawn = List.copyOf(byKind.values());
-        return drawn.stream().filter(workload -> workload.missingAmong(drawn).isEmpty()).map(Workload::of).toList();
+        return drawn.stream().filter(workload -> workload.missingAmong(drawn).isEmpty()).toList();
     }
 
     /** Drops workloads that chance has drawn, the last first, while too many share the load. */
@@ -74,9 +73,9 @@ final class WorkloadDraw {
 
     /** Adds a workload that this one needs beside it, unless the run has one. */
     private static void addPartner(WorkloadDefinition workload, Map<String, WorkloadDefinition> byKind,
-            List<Workload> supported) {
+            List<WorkloadDefinition> supported) {
         if (workload.missingAmong(List.copyOf(byKind.values())).isPresent()) {
-            supported.stream().map(Workload::definition)
+            supported.stream()
                     .filter(other -> workload.missingAmong(List.of(workload, other)).isEmpty()).findFirst()
                     .ifPresent(other -> byKind.putIfAbsent(other.kind(), other));
         }
@@ -120,37 +119,37 @@ final class WorkloadDraw {
     }
 
     /** Watchers and readers send requests beside the run's rate, so a slow machine gets fewer of those too. */
-    static Workload slowed(Workload workload, int slowdown) {
-        if (workload.definition() instanceof WatchWorkload watch) {
-            return Workload.of(Components.changed(watch, (name, value) ->
-                    value instanceof Duration period ? period.multipliedBy(slowdown) : value));
+    static WorkloadDefinition slowed(WorkloadDefinition workload, int slowdown) {
+        if (workload instanceof WatchWorkload watch) {
+            return Components.changed(watch, (name, value) ->
+                    value instanceof Duration period ? period.multipliedBy(slowdown) : value);
         }
-        return workload.definition() instanceof ReadersWorkload readers
-                ? Workload.of(new ReadersWorkload(Math.max(1, readers.rate() / slowdown))) : workload;
+        return workload instanceof ReadersWorkload readers
+                ? new ReadersWorkload(Math.max(1, readers.rate() / slowdown)) : workload;
     }
 
-    static Workload withoutLargeRequests(Workload workload) {
-        return workload.definition().traits().contains(WorkloadDefinition.Trait.LARGE_VALUES)
-                && workload.definition() instanceof Record parameters
-                ? Workload.of((WorkloadDefinition) Components.changed(parameters,
-                        (name, value) -> name.equals("largeValues") ? Boolean.FALSE : value))
+    static WorkloadDefinition withoutLargeRequests(WorkloadDefinition workload) {
+        return workload.traits().contains(WorkloadDefinition.Trait.LARGE_VALUES)
+                && workload instanceof Record parameters
+                ? (WorkloadDefinition) Components.changed(parameters,
+                        (name, value) -> name.equals("largeValues") ? Boolean.FALSE : value)
                 : workload;
     }
 
-    static Workload withSmallRegisters(Workload workload) {
-        return workload.definition() instanceof RegisterWorkload registers
-                ? Workload.of(Components.changed(registers, (name, value) -> name.equals("valueBytes") ? 0 : value))
+    static WorkloadDefinition withSmallRegisters(WorkloadDefinition workload) {
+        return workload instanceof RegisterWorkload registers
+                ? Components.changed(registers, (name, value) -> name.equals("valueBytes") ? 0 : value)
                 : workload;
     }
 
     /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */
-    static List<Workload> forLightLoad(List<Workload> workloads) {
+    static List<WorkloadDefinition> forLightLoad(List<WorkloadDefinition> workloads) {
         return workloads.stream().filter(workload ->
-                !workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS)).toList();
+                !workload.traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS)).toList();
     }
 
     /** Returns how many clients the workloads keep waiting, which send nothing meanwhile. */
-    static int waitingClients(List<Workload> workloads) {
-        return workloads.stream().mapToInt(workload -> workload.definition().waitingClients()).sum();
+    static int waitingClients(List<WorkloadDefinition> workloads) {
+        return workloads.stream().mapToInt(workload -> workload.waitingClients()).sum();
     }
 }

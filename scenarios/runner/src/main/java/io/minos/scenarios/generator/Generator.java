@@ -1,10 +1,11 @@
 package io.minos.scenarios.generator;
 
 import io.minos.checker.history.Action;
-import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.scenarios.etcd.internal.WireWorkload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,14 +21,10 @@ public interface Generator {
         }
     }
 
-    /** Returns a workload's generator in the terms of the client. */
-    static Generator of(OperationGenerator actions) {
-        return of(actions, "/");
-    }
-
-    /** Returns the same for a generator that takes its keys from the workload's prefix. */
-    static Generator of(OperationGenerator actions, String prefix) {
-        return new ActionGenerator(actions, prefix, 1);
+    /** Returns a workload's generator in the terms of the client, for a store that supports these operations. */
+    static Generator of(WorkloadDefinition workload, Predicate<String> supports) {
+        return workload instanceof WireWorkload wire ? wire.clientGenerator(supports)
+                : new ActionGenerator(workload.generator(supports), workload.prefix(), 1);
     }
 
     Step next(RandomGenerator random);

@@ -3,11 +3,12 @@ package io.minos.scenarios.load;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.ApiJson;
 import io.minos.scenarios.etcd.internal.api.RequestDraw;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,8 +27,8 @@ final class FollowUps {
     private final boolean hasLeases;
 
     FollowUps(Scenario scenario) {
-        registers = scenario.workloads(Workload.Register.class).map(Workload.Register::prefix).toList();
-        hasLeases = scenario.workloads(Workload.Lease.class).findAny().isPresent();
+        registers = scenario.workloads(RegisterWorkload.class).map(RegisterWorkload::prefix).toList();
+        hasLeases = scenario.workloads(LeaseWorkload.class).findAny().isPresent();
     }
 
     /** Returns a request for some responses, and for most of them none. */

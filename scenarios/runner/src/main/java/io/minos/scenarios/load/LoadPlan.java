@@ -10,6 +10,8 @@ import io.minos.checker.internal.etcd.ApiErrors;
 import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
 import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
+import io.minos.checker.internal.workload.register.SessionsWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -19,7 +21,6 @@ import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.Mix;
 import io.minos.scenarios.generator.Pace;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -148,17 +149,17 @@ public final class LoadPlan<C> {
 
     /** At each node, by a client of its own; 0: the scenario has no such workload. */
     public static int readsPerSecond(Scenario scenario) {
-        return scenario.workloads(Workload.Readers.class).mapToInt(Workload.Readers::rate).sum();
+        return scenario.workloads(ReadersWorkload.class).mapToInt(ReadersWorkload::rate).sum();
     }
 
     /** Empty: the scenario has no such workload. */
-    public static Optional<Workload.Sessions> sessions(Scenario scenario) {
-        return scenario.workloads(Workload.Sessions.class).findFirst();
+    public static Optional<SessionsWorkload> sessions(Scenario scenario) {
+        return scenario.workloads(SessionsWorkload.class).findFirst();
     }
 
     private static Generator mix(Scenario scenario, Predicate<String> supports) {
-        return new Mix(scenario.workloads(Workload.Operating.class)
-                .map(workload -> new Mix.Part(workload.prefix(), workload.share(), workload.generator(supports)))
+        return new Mix(scenario.sharingWorkloads()
+                .map(workload -> new Mix.Part(workload.prefix(), workload.share(), Generator.of(workload, supports)))
                 .toList());
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** When the clients that only read are to read, and what: {@link io.minos.scenarios.scenario.Workload.Readers}. */
+/** When the clients that only read are to read, and what: {@link ReadersWorkload}. */
 final class Readers<C> {
     private static final int RECENT_KEYS = 4;
     private static final int SERIALIZABLE_ONE_IN = 4;

@@ -1,16 +1,15 @@
 package io.minos.scenarios.load;
 
+import io.minos.checker.internal.workload.register.SessionsWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.Operation;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** When the clients that go from node to node are to do something: {@link io.minos.scenarios.scenario.Workload.Sessions}. */
+/** When the clients that go from node to node are to do something: {@link SessionsWorkload}. */
 final class Sessions<C> {
     private static final class Session<C> {
         private final C client;
@@ -29,8 +28,8 @@ final class Sessions<C> {
     private final long intervalNanos;
     private long compacted;
 
-    Sessions(List<C> clients, Optional<Workload.Sessions> workload, long nowNanos) {
-        this.intervalNanos = Duration.ofSeconds(1).toNanos() / workload.map(Workload.Sessions::rate).orElse(1);
+    Sessions(List<C> clients, Optional<SessionsWorkload> workload, long nowNanos) {
+        this.intervalNanos = Duration.ofSeconds(1).toNanos() / workload.map(SessionsWorkload::rate).orElse(1);
         workload.ifPresent(of -> clients.forEach(client ->
                 sessions.add(new Session<>(client, new SessionCourse(of.prefix() + sessions.size() + "."), nowNanos + sessions.size() * intervalNanos / clients.size()))));
     }

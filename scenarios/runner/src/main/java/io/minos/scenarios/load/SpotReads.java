@@ -2,9 +2,9 @@ package io.minos.scenarios.load;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class SpotReads<C> {
     private final Map<C, Visit> underWay = new LinkedHashMap<>();
 
     SpotReads(Scenario scenario) {
-        registers = scenario.workloads(Workload.Register.class).map(Workload.Register::prefix).toList();
+        registers = scenario.workloads(RegisterWorkload.class).map(RegisterWorkload::prefix).toList();
     }
 
     /** Notes a successful operation of the workloads. */

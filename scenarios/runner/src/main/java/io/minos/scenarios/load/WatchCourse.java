@@ -1,9 +1,9 @@
 package io.minos.scenarios.load;
 
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSpec;
-import io.minos.scenarios.scenario.Workload;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -22,7 +22,7 @@ public final class WatchCourse {
     private String prefix;
     private int streams;
     private final boolean old;
-    private final Workload.Watch workload;
+    private final WatchWorkload workload;
     private int node;
     private boolean pinned;
     private long startRevision;
@@ -31,16 +31,16 @@ public final class WatchCourse {
 
     /** @param node where it begins */
     public WatchCourse(String prefix, int node, boolean old) {
-        this(prefix, node, old, new Workload.Watch());
+        this(prefix, node, old, new WatchWorkload());
     }
 
     /** @param workload that it is one of */
-    public WatchCourse(String prefix, int node, boolean old, Workload.Watch workload) {
+    public WatchCourse(String prefix, int node, boolean old, WatchWorkload workload) {
         this(List.of(prefix), node, old, workload);
     }
 
     /** @param prefixes a watcher that resumes keeps the first; an old one takes the next for each stream */
-    WatchCourse(List<String> prefixes, int node, boolean old, Workload.Watch workload) {
+    WatchCourse(List<String> prefixes, int node, boolean old, WatchWorkload workload) {
         this.workload = workload;
         this.prefixes = List.copyOf(prefixes);
         this.prefix = prefixes.get(0);

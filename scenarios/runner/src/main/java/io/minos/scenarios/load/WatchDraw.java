@@ -3,12 +3,12 @@ package io.minos.scenarios.load;
 import com.google.protobuf.ByteString;
 import io.minos.checker.history.ByteText;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.WatchOptions;
 import io.minos.client.operation.WatchSpec;
 import io.minos.scenarios.etcd.internal.api.RequestDraw;
-import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class WatchDraw {
 
     private record Keys(String first, String end) {}
 
-    private final Workload.Watch workload;
+    private final WatchWorkload workload;
     private final List<String> prefixes;
     private final List<String> keySpaces;
     private final Map<String, List<String>> recentKeys = new TreeMap<>();
@@ -41,7 +41,7 @@ final class WatchDraw {
     private long nextId = FIRST_CHOSEN_ID;
 
     /** @param prefixes all that are watched, the key spaces included */
-    WatchDraw(Workload.Watch workload, List<String> prefixes, List<String> keySpaces) {
+    WatchDraw(WatchWorkload workload, List<String> prefixes, List<String> keySpaces) {
         this.workload = workload;
         this.prefixes = prefixes;
         this.keySpaces = keySpaces;

@@ -2,6 +2,7 @@ package io.minos.scenarios.load;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.SharedWatchStream;
@@ -10,7 +11,6 @@ import io.minos.client.operation.WatchOptions;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ public final class WatchGroups {
     private static final int PAUSE_TICKS = 12;
     private static final int READING_TICKS = 4;
 
-    private final Workload.Watch workload;
+    private final WatchWorkload workload;
     private final List<String> prefixes;
     private final List<String> keySpaces;
     private final Supplier<String> processes;
@@ -47,7 +47,7 @@ public final class WatchGroups {
      * @param keySpaces of the workloads of calls. They get the first streams, as evidence for their replay.
      * @param processes returns a process id that has not been used
      */
-    public WatchGroups(Workload.Watch workload, List<String> prefixes, List<String> keySpaces,
+    public WatchGroups(WatchWorkload workload, List<String> prefixes, List<String> keySpaces,
             Supplier<String> processes, RandomGenerator random) {
         this.workload = workload;
         // A key space without a slash is a single key, whose changes kine does not report.

@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.canary.Canary;
@@ -8,7 +9,6 @@ import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
     /** Tells a gate in which ways the run plays less than the scenario as it is written. The plan names its faults. */
     public static void describe(Plan plan, Scenario written, ObjectNode facts) {
         Scenario asked = plan.asked();
-        Stream<String> replaced = written.workloads().stream().map(Workload::kind).distinct()
+        Stream<String> replaced = written.workloads().stream().map(WorkloadDefinition::kind).distinct()
                 .filter(kind -> asked.workloads().stream().noneMatch(other -> other.kind().equals(kind)))
                 .map(kind -> "an option has removed the workload " + kind);
         put(facts, Provenance.LEFT_OUT, Stream.concat(replaced, butFaults(plan).stream().map(LeftOut::what)).toList());

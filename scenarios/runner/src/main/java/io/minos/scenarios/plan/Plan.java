@@ -6,6 +6,7 @@ import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
@@ -24,7 +25,6 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Upgrades;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.ClusterShape;
@@ -233,7 +233,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (!asked.compactEvery().isZero()) {
             withheld.add("Skipped: compactions, which " + SkippedParts.WITHHELD + ".");
         }
-        if (asked.workloads(Workload.Watch.class).anyMatch(Workload.Watch::negative)) {
+        if (asked.workloads(WatchWorkload.class).anyMatch(WatchWorkload::negative)) {
             withheld.add("Skipped: watches from negative revisions, which " + SkippedParts.WITHHELD + ".");
         }
         return new Plan(plan.asked, plan.scenario, plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
@@ -249,7 +249,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (isConfined && missing.isPresent()) {
             throw new ScenarioException(asked.name() + ": a run must remove its data from an existing cluster, so "
                     + store.name() + " needs " + missing.get());
-        } else if (!isConfined && TestCommandsWorkload.in(asked.definitions()).isPresent()) {
+        } else if (!isConfined && TestCommandsWorkload.in(asked.workloads()).isPresent()) {
             throw new ScenarioException(asked.name() + ": Minos could not remove what test commands write to "
                     + store.name() + "; attach to HOST:PORT, with a command cluster.teardown");
         }
@@ -276,7 +276,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             throw new ScenarioException(asked.name() + ": known bugs can be avoided only on nodes that Minos starts,"
                     + " whose version it knows beforehand; turn their triggers off in the scenario");
         }
-        if (TestCommandsWorkload.in(asked.definitions()).stream().flatMap(own -> own.environment().values().stream())
+        if (TestCommandsWorkload.in(asked.workloads()).stream().flatMap(own -> own.environment().values().stream())
                 .anyMatch(value -> Placeholders.has(value, "data"))) {
             throw new ScenarioException(asked.name() + ": test commands cannot have {data} on an existing cluster");
         }
@@ -314,9 +314,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
         var conditions = new WorkloadDefinition.Conditions(offer::supports, Place.of(asked.cluster()).isAttached(),
                 changesMembers(possible));
-        Scenario supported = possible.with(asked.definitions().stream()
+        Scenario supported = possible.with(asked.workloads().stream()
                 .filter(workload -> !workloads.containsKey(workload.kind()))
-                .map(workload -> Workload.of(workload.fittedTo(conditions))).toList());
+                .map(workload -> workload.fittedTo(conditions)).toList());
         Scenario left = supported;
         left.allFaults().forEach(fault -> FaultNeeds.requireInputs(asked.name(), fault, offer));
         left.allFaults().forEach(fault -> FaultNeeds.requireContainers(asked, fault));
@@ -331,7 +331,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             left = KnownBugTriggers.without(left, triggers.keySet());
         }
         if (offer.lacks(Capability.PROCESSES).isPresent() || asked.cluster().isMaelstrom()
-                || TestCommandsWorkload.in(left.definitions()).isPresent()) {
+                || TestCommandsWorkload.in(left.workloads()).isPresent()) {
             left = left.withLeaks(false).withMajorityFirst(false);
         }
         left = left.withAged(left.aged() && whyNotAged(left, offer).isEmpty());
@@ -354,7 +354,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     public static Optional<String> whyNotAged(Scenario scenario, Offer offer) {
         if (scenario.cluster().isMaelstrom() || !offer.hasRealClients() || Place.of(scenario.cluster()).isAttached()) {
             return Optional.of("needs servers that Minos starts");
-        } else if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+        } else if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return Optional.of("would write keys that test commands do not expect");
         }
         return Stream.of(F.READ, F.WRITE, F.FINAL_READ).allMatch(offer::supports) ? Optional.empty()
@@ -376,8 +376,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     /** Returns a sentence for each thing that the verdict will leave open: skipped checks, and uncovered faults. */
     public List<String> limitsOfVerdict() {
         List<String> sentences = new ArrayList<>();
-        if (asked.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() > 1)
-                && scenario.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() == 1)) {
+        if (asked.workloads(WatchWorkload.class).anyMatch(watch -> watch.perStream() > 1)
+                && scenario.workloads(WatchWorkload.class).anyMatch(watch -> watch.perStream() == 1)) {
             sentences.add("Only whole prefixes are watched: the store does not support "
                     + StoreRequirements.OF_FILTERED_WATCHES + ".");
         }
@@ -405,11 +405,11 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         asked.episodes().stream().filter(one -> one.faults().anyMatch(fault -> skippedFaults.containsKey(fault.kind().text())))
                 .forEach(episode -> sentences.add("Skipped episode: " + episode.name() + "."));
-        for (WorkloadDefinition fitted : scenario.definitions()) {
-            asked.definitions().stream().filter(fitted.getClass()::isInstance)
+        for (WorkloadDefinition fitted : scenario.workloads()) {
+            asked.workloads().stream().filter(fitted.getClass()::isInstance)
                     .forEach(workload -> workload.differenceTo(fitted).ifPresent(sentences::add));
         }
-        if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+        if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             scenario.faultKinds().stream().filter(Plan::changesKeys).forEach(kind -> sentences.add("The fault "
                     + kind.text() + " may change keys, so test commands that model the whole store may fail wrongly."));
         }
@@ -461,7 +461,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     }
 
     /** Returns whether a recovery sweep can continue a run with this workload. */
-    public static boolean canSweep(Workload workload) {
+    public static boolean canSweep(WorkloadDefinition workload) {
         return SweepNeeds.allow(workload);
     }
 

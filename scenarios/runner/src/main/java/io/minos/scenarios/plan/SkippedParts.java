@@ -9,7 +9,6 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,25 +27,25 @@ final class SkippedParts {
 
     static Map<String, String> unsupportedWorkloads(Scenario asked, Offer offer) {
         Map<String, String> skipped = new LinkedHashMap<>();
-        for (Workload workload : asked.workloads()) {
+        for (WorkloadDefinition workload : asked.workloads()) {
             List<String> lacking = workload.missing(offer::supports).stream().sorted().toList();
             if (!lacking.isEmpty()) {
                 skipped.put(workload.kind(), NEEDS + String.join(", ", lacking) + ", which "
                         + (isWithheld(asked, lacking) ? WITHHELD : "the store does not support"
                                 + Endpoints.of(asked.cluster().target()).filter(all -> !all.client().isEmpty())
                                         .map(any -> " under a prefix of the run's own").orElse("")));
-            } else if (workload.definition() instanceof CompanionWorkload && !offer.hasRealClients()) {
+            } else if (workload instanceof CompanionWorkload && !offer.hasRealClients()) {
                 skipped.put(workload.kind(), NEEDS + "a real cluster");
             }
-            workload.definition().whyUnjudged(asked.promises(), offer.notJudged(), offer::supports)
+            workload.whyUnjudged(asked.promises(), offer.notJudged(), offer::supports)
                     .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));
         }
         List<WorkloadDefinition> running =
-                asked.definitions().stream().filter(workload -> !skipped.containsKey(workload.kind())).toList();
+                asked.workloads().stream().filter(workload -> !skipped.containsKey(workload.kind())).toList();
         running.forEach(workload ->
                 workload.missingAmong(running).ifPresent(other -> skipped.put(workload.kind(), NEEDS + other)));
         if (!skipped.isEmpty()
-                && asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
+                && asked.sharingWorkloads().allMatch(workload -> skipped.containsKey(workload.kind()))) {
             throw new ScenarioException(asked.name() + ": none of its workloads can run: " + grouped(skipped)
                     + "; name others with --workload");
         }

@@ -5,11 +5,11 @@ import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.canary.Canary;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +20,13 @@ final class SweepNeeds {
     private SweepNeeds() {}
 
     /** Leases, watches and logins need clients that outlive the crash. */
-    static boolean allow(Workload workload) {
-        if (workload.definition() instanceof BallastWorkload || workload.definition() instanceof VanishingWorkload) {
+    static boolean allow(WorkloadDefinition workload) {
+        if (workload instanceof BallastWorkload || workload instanceof VanishingWorkload) {
             return true;
         }
-        return workload instanceof Workload.Operating operating && operating.leases().isZero()
-                && !(workload.definition() instanceof EtcdWorkload)
-                && !(workload.definition() instanceof TestCommandsWorkload);
+        return workload.share() > 0 && workload.leases().isZero()
+                && !(workload instanceof EtcdWorkload)
+                && !(workload instanceof TestCommandsWorkload);
     }
 
     /** Every state is started with the same members and programs, on files that only the nodes have changed. */

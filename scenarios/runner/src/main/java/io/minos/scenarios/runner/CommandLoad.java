@@ -7,6 +7,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -19,7 +20,6 @@ import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import io.minos.scenarios.runner.internal.schedule.LoadedState;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class CommandLoad implements TimedLoad {
                 }
             });
             var commands = new TestComposer(workload, launcher, scenario.rate(), random.split());
-            List<Workload> rest = scenario.workloads().stream().filter(one -> !one.definition().equals(workload))
+            List<WorkloadDefinition> rest = scenario.workloads().stream().filter(one -> !one.equals(workload))
                     .toList();
             return new CommandLoad(commands, this, rest.isEmpty() ? null
                     : new GeneratedLoad.Of(scenario.with(rest), cluster).open(recorder, ids, random, progress),
@@ -85,7 +85,7 @@ final class CommandLoad implements TimedLoad {
 
     /** Returns the load of a scenario, with its test commands if it has any. */
     static Source of(Scenario scenario, SystemUnderTest system, Path directory) {
-        Optional<TestCommandsWorkload> workload = TestCommandsWorkload.in(scenario.definitions());
+        Optional<TestCommandsWorkload> workload = TestCommandsWorkload.in(scenario.workloads());
         if (workload.isEmpty()) {
             return new GeneratedLoad.Of(scenario, system);
         }

@@ -66,7 +66,7 @@ final class FailFast implements AutoCloseable {
 
     /** Begins to judge the history, which another thread appends to. */
     FailFast(RunContext run, Scenario scenario) {
-        List<WorkloadDefinition> workloads = scenario.definitions();
+        List<WorkloadDefinition> workloads = scenario.workloads();
         judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing().withWorkloads(workloads);
         this.run = run;
         // A user's model runs on another thread or in another process, where this thread's clock does not see it.

@@ -1,7 +1,6 @@
 package io.minos.scenarios.runner;
 
 import io.minos.nemesis.fault.ActiveFault;
-import io.minos.nemesis.fault.ClusterControl;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -63,11 +62,6 @@ public interface Faults {
 
     /** Ends the faults in force after the nodes were killed for good. */
     default void dismiss() {}
-
-    /** The same as {@link #of(Nemesis)}: a nemesis knows its cluster. */
-    static Faults of(Nemesis nemesis, ClusterControl cluster) {
-        return of(nemesis);
-    }
 
     /** Those of a nemesis. */
     static Faults of(Nemesis nemesis) {

@@ -15,6 +15,7 @@ import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
@@ -36,7 +37,6 @@ import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import io.minos.scenarios.runner.internal.schedule.LoadedState;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.ScriptedGenerator;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         @Override
         public void describe(ObjectNode facts) {
             system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
-            WorkloadAnswers.await(scenario.definitions(), facts);
+            WorkloadAnswers.await(scenario.workloads(), facts);
             if (scenario.openLoop()) {
                 facts.put("arrivals", "open-loop");
             }
@@ -73,7 +73,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
 
         @Override
         public void fill(Recorder recorder, ProcessIds ids, Progress progress) {
-            scenario.definitions(BallastWorkload.class).forEach(ballast -> {
+            scenario.workloads(BallastWorkload.class).forEach(ballast -> {
                 progress.because("writing " + Quantity.of(ballast.keys(), "key") + " of ballast");
                 BallastWriter.write(ballast, scenario, system, recorder, ids);
             });
@@ -129,7 +129,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
-        watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
+        watchers = new Watchers(scenario.workloads(WatchWorkload.class).findFirst(), scenario.writtenPrefixes(),
                 scenario.keySpaces(), system, recorder, ids, random);
     }
 
@@ -138,7 +138,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         this.random = random;
         clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
         if (!scenario.episodes().isEmpty() || scenario.hasStorm()) clients.follow(steering);
-        scenario.definitions(LongLivedWorkload.class).forEach(this::connectLongLived);
+        scenario.workloads(LongLivedWorkload.class).forEach(this::connectLongLived);
         system.capability(Shapes.class).flatMap(accepted -> ScriptedGenerator.watched(scenario, accepted))
                 .ifPresent(prefix -> watchers.addOneOf(prefix.text()));
     }
@@ -147,7 +147,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         if (wanted.connections()) idle.open(system.nodes());
         if (wanted.watches()) watchers.addOnePerNode();
         if (wanted.lease() && !scenario.leaks()) { // Leaks are measured while no client sends anything.
-            scenario.definitions(LeaseWorkload.class)
+            scenario.workloads(LeaseWorkload.class)
                     .forEach(leases -> lease = new LastingLease(leases, system.nodes(), recovery.client()));
         }
     }
@@ -243,7 +243,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         UnansweredRequests unanswered = clients().unanswered();
         if (recovered) idle.useAgain();
         disconnect();
-        for (WorkloadDefinition workload : scenario.definitions()) {
+        for (WorkloadDefinition workload : scenario.workloads()) {
             if (workload instanceof EtcdWorkload own && own.service().isPresent()) {
                 apiRequests.awaitNoLeader(own.service().get(), workload.leases());
             } else if (!workload.leases().isZero()) {
@@ -261,7 +261,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         if (recovered && isLast && !withoutCorruption.equals(scenario)) {
             sendHeldBackRequests();
         }
-        Optional<VanishingWorkload> vanishing = scenario.definitions(VanishingWorkload.class).findFirst();
+        Optional<VanishingWorkload> vanishing = scenario.workloads(VanishingWorkload.class).findFirst();
         if (recovered && vanishing.isPresent()) {
             watchers.close();
             informers.close();

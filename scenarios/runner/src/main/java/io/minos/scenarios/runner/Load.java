@@ -6,7 +6,9 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.workload.register.SessionsWorkload;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -24,7 +26,6 @@ import io.minos.scenarios.runner.internal.companion.VanishingClients;
 import io.minos.scenarios.runner.internal.episode.SteeredClients;
 import io.minos.scenarios.runner.internal.round.RoundSeries;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.ScriptedGenerator;
 import io.minos.scenarios.shape.internal.ShapedGenerator;
 import io.minos.scenarios.workload.internal.FinalOperations;
@@ -78,10 +79,10 @@ final class Load implements AutoCloseable {
     Load(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random, Progress progress) {
         this.scenario = scenario;
         this.progress = progress;
-        finalOperations = scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
+        finalOperations = scenario.workloads().stream().filter(CustomWorkload.class::isInstance)
                 .map(workload -> new FinalOperations((CustomWorkload) workload)).toList();
         List<String> nodes = system.nodes();
-        Optional<VanishingClients> vanishing = scenario.definitions(VanishingWorkload.class).findFirst()
+        Optional<VanishingClients> vanishing = scenario.workloads(VanishingWorkload.class).findFirst()
                 .map(workload -> new VanishingClients(workload, random.nextLong(), unanswered));
         connections = new SharedConnections(scenario.concurrency(), node -> system.connect(node, scenario.timeout()));
         for (int i = 0; i < scenario.concurrency(); i++) {
@@ -95,7 +96,7 @@ final class Load implements AutoCloseable {
         List<ClientProcess> reading = LoadPlan.readsPerSecond(scenario) == 0 ? List.of()
                 : nodes.stream().map(node -> client(List.of(node), system, recorder, ids)).toList();
         List<ClientProcess> roaming = Stream.generate(() -> client(nodes, system, recorder, ids))
-                .limit(LoadPlan.sessions(scenario).map(Workload.Sessions::clients).orElse(0)).toList();
+                .limit(LoadPlan.sessions(scenario).map(SessionsWorkload::clients).orElse(0)).toList();
         clients.addAll(reading);
         clients.addAll(roaming);
         gauge = new DriverGauge(asked.size(), !scenario.openLoop());
@@ -162,8 +163,8 @@ final class Load implements AutoCloseable {
 
     /** As {@link TimedLoad#favour}. */
     void favour(Set<String> kinds) {
-        List<Workload.Operating> sharing = scenario.workloads(Workload.Operating.class).toList();
-        plan.setShares(sharing.stream().collect(Collectors.toMap(Workload.Operating::prefix,
+        List<WorkloadDefinition> sharing = scenario.sharingWorkloads().toList();
+        plan.setShares(sharing.stream().collect(Collectors.toMap(WorkloadDefinition::prefix,
                 workload -> kinds.contains(workload.kind()) ? sharing.size() : 1)));
     }
 

@@ -80,7 +80,7 @@ final class LoadEvidence {
     }
 
     private boolean hasTestCommands() {
-        return TestCommandsWorkload.in(scenario.definitions()).isPresent();
+        return TestCommandsWorkload.in(scenario.workloads()).isPresent();
     }
 
     /** Returns whether every workload has answers, and turns the load to those that lack evidence. */
@@ -115,7 +115,7 @@ final class LoadEvidence {
         private final long successesBefore = tally.successes();
         private final long writesBefore = tally.writes();
         private final AbortWatch abort = new AbortWatch(scenario.experiment().abort(), startNanos);
-        private final Duration patience = scenario.definitions().stream().map(WorkloadDefinition::leases)
+        private final Duration patience = scenario.workloads().stream().map(WorkloadDefinition::leases)
                 .max(Comparator.naturalOrder()).orElse(Duration.ZERO).multipliedBy(2).plus(PATIENCE);
         private int rounds;
         private boolean succeeds = successesBefore > 0;

@@ -35,7 +35,7 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
     }
 
     PhaseSequence(RunContext run, Scenario scenario, Duration timePerCheck) {
-        this(run, scenario.definitions(), scenario.timeout(), scenario.majorityFirst(), timePerCheck);
+        this(run, scenario.workloads(), scenario.timeout(), scenario.majorityFirst(), timePerCheck);
     }
 
     /** Returns whether the successor has taken the cluster over. Otherwise the nodes have stopped. */

@@ -119,12 +119,6 @@ public final class Progress {
         activity.completed(outcome == Event.Type.OK);
     }
 
-    /** @deprecated an abort condition reads the errors from the history; use {@link #completed(Event.Type)} */
-    @Deprecated
-    public void completed(Event.Type outcome, boolean error) {
-        completed(outcome);
-    }
-
     void phase(String name) {
         phase = name;
         activity.enter(name);

@@ -1,6 +1,5 @@
 package io.minos.scenarios.runner;
 
-import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
@@ -9,13 +8,11 @@ import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.cluster.ClusterLifecycle;
-import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.RunEvent;
-import io.minos.scenarios.runner.internal.recovery.RestartedLoad;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.scenario.Scenario;
 import java.io.IOException;
@@ -23,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -89,23 +85,6 @@ public final class Run {
                         PhaseSequence.Successor.NONE);
             }, options.keepData());
         }
-    }
-
-    /**
-     * Waits until a cluster that has been restarted serves, and reads its state without any load.
-     *
-     * @param earlier the operations that may have taken effect before the restart
-     * @param settle how long the nodes may catch up before they are read
-     * @param restart kills and starts all nodes once more, after they have recovered and taken a write
-     * @return whether every node recovered
-     * @deprecated Use {@link #recoverAndRead(Recorder, LoadDriver)}.
-     */
-    @Deprecated
-    public static boolean recoverAndRead(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
-            List<Action> earlier, Duration settle, Optional<Runnable> restart) throws InterruptedException {
-        var load = new RestartedLoad(scenario, system, recorder, ids, earlier, settle);
-        restart.ifPresent(load::restartOnceMore);
-        return recoverAndRead(recorder, load);
     }
 
     /**

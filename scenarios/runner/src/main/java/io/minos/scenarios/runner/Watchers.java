@@ -4,6 +4,7 @@ import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
@@ -14,7 +15,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.WatchCourse;
 import io.minos.scenarios.load.WatchGroups;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,17 +55,17 @@ final class Watchers implements AutoCloseable {
      * @param prefixes of the text keys watched
      * @param keySpaces of the binary keys watched
      */
-    Watchers(Optional<Workload.Watch> workload, List<String> prefixes, List<String> keySpaces, SystemUnderTest system, Recorder recorder,
+    Watchers(Optional<WatchWorkload> workload, List<String> prefixes, List<String> keySpaces, SystemUnderTest system, Recorder recorder,
             ProcessIds ids, RandomGenerator random) {
         this.system = system;
         this.recorder = recorder;
-        this.groups = new WatchGroups(workload.orElseGet(Workload.Watch::new), prefixes, keySpaces, ids::next, random);
+        this.groups = new WatchGroups(workload.orElseGet(WatchWorkload::new), prefixes, keySpaces, ids::next, random);
         this.random = random;
         this.thread = Executors.newSingleThreadScheduledExecutor(Daemons.named("watchers"));
         workload.ifPresent(this::add);
     }
 
-    private void add(Workload.Watch workload) {
+    private void add(WatchWorkload workload) {
         for (int i = 0; i < workload.streams(); i++) {
             var watcher = new Watcher(i, groups.course(i));
             watchers.add(watcher);

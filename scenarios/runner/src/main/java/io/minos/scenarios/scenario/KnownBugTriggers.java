@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.internal.profile.BugDescription;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
@@ -56,12 +57,12 @@ public final class KnownBugTriggers {
 
     /** Returns the scenario with these parameters turned off. */
     public static Scenario without(Scenario scenario, Collection<String> triggers) {
-        List<Workload> workloads = scenario.definitions().stream().map(workload -> Components.changed((Record) workload,
+        List<WorkloadDefinition> workloads = scenario.workloads().stream().map(workload -> Components.changed((Record) workload,
                 (name, value) -> value instanceof Boolean && triggers.contains(workload.kind() + "." + name)
                         ? false : value))
-                .map(changed -> Workload.of((WorkloadDefinition) changed)).toList();
+                .map(changed -> (WorkloadDefinition) changed).toList();
         // Only watches are hit by the bugs that compactions trigger.
-        boolean compacts = !triggers.contains(COMPACTION) || scenario.workloads(Workload.Watch.class).findAny().isEmpty();
+        boolean compacts = !triggers.contains(COMPACTION) || scenario.workloads(WatchWorkload.class).findAny().isEmpty();
         return scenario.with(Map.of("workloads", workloads, COMPACTION, compacts ? scenario.compactEvery() : Duration.ZERO));
     }
 
@@ -78,7 +79,7 @@ public final class KnownBugTriggers {
 
     /** Returns the load that sends what {@link #withoutCorruption} has left out: the workloads api and auth alone, at every node. */
     public static Scenario heldBackLoad(Scenario scenario) {
-        List<Workload> workloads = scenario.workloads().stream()
+        List<WorkloadDefinition> workloads = scenario.workloads().stream()
                 .filter(workload -> List.of("api", "auth").contains(workload.kind())).toList();
         return scenario.with(Map.of("workloads", workloads, "rate", HELD_BACK_RATE,
                 "concurrency", 2 * scenario.cluster().nodes(), COMPACTION, Duration.ZERO));

@@ -9,6 +9,9 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.register.SessionsWorkload;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -65,7 +68,7 @@ public record Scenario(
         String name,
         String description,
         Cluster cluster,
-        List<Workload> workloads,
+        List<WorkloadDefinition> workloads,
         List<FaultSpec> faults,
         Duration duration,
         double rate,
@@ -151,9 +154,9 @@ public record Scenario(
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
         require(cluster.isMaelstrom() || !workloads.isEmpty(), "workloads must name at least one");
-        require(cluster.isMaelstrom() || workloads.stream().anyMatch(Workload.Operating.class::isInstance), "workloads must name at least one that writes, such as register or api");
-        require(workloads.stream().noneMatch(Workload.Readers.class::isInstance) || workloads.stream().anyMatch(Workload.Register.class::isInstance), "readers read registers: workloads must name register as well");
-        require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
+        require(cluster.isMaelstrom() || workloads.stream().anyMatch(one -> one.share() > 0), "workloads must name at least one that writes, such as register or api");
+        require(workloads.stream().noneMatch(ReadersWorkload.class::isInstance) || workloads.stream().anyMatch(RegisterWorkload.class::isInstance), "readers read registers: workloads must name register as well");
+        require(workloads.stream().map(WorkloadDefinition::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");
         require(rate > 0 || (cluster.isMaelstrom() && rate == 0), "rate must be positive, not " + rate);
         require(!openLoop || rate != Rate.MAX, "arrivals: open-loop needs a number as its rate, not max");
@@ -169,80 +172,27 @@ public record Scenario(
         require((limits.isEmpty() && experiment.serviceLimits().isEmpty()) || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
     }
 
-    /** Creates a scenario that starts from an empty store. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
-            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
-            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
-            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep,
-            Optional<List<String>> shapes, List<String> swept, List<Episode> episodes, Optional<SweepAim> sweepAt,
-            boolean openLoop, RetryPolicy retry) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, shapes, swept,
-                episodes, sweepAt, openLoop, retry, StoreAge.EMPTY);
+    /** Returns a scenario that has nothing but this load and these faults. */
+    public static Scenario plain(String name, String description, Cluster cluster, List<WorkloadDefinition> workloads,
+            List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
+            Duration compactEvery) {
+        return new Scenario(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout,
+                compactEvery, List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, Guarantees.UNSTATED, false,
+                false, false, Duration.ZERO, Optional.empty(), List.of(), List.of(), Optional.empty(), false,
+                RetryPolicy.NONE, StoreAge.EMPTY);
     }
 
-    /** Creates a scenario with a closed loop of clients. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
-            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
-            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
-            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep,
-            Optional<List<String>> shapes, List<String> swept, List<Episode> episodes, Optional<SweepAim> sweepAt) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, shapes, swept,
-                episodes, sweepAt, false, RetryPolicy.NONE);
+    public Scenario withLimits(Map<Measure, Duration> others) {
+        return with(Map.of("limits", others));
     }
 
-    /** Creates a scenario whose sweep tries every kind of crash state. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
-            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
-            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
-            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep,
-            Optional<List<String>> shapes, List<String> swept, List<Episode> episodes) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, shapes, swept,
-                episodes, Optional.empty());
-    }
-
-    /** Creates a scenario with the usual shapes. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
-            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
-            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
-            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, Optional.empty(),
-                List.of(), List.of());
-    }
-
-    /** Creates a scenario of one round, after which all faults are healed together. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
-            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
-            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
-            Guarantees promises, boolean avoidKnownBugs) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, false, false, Duration.ZERO);
-    }
-
-    /** The store states no promises. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
-            Duration compactEvery, List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, limits, seed, experiment, Guarantees.UNSTATED, false);
-    }
-
-    /** Nothing is stated of it as an experiment. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
-            Duration compactEvery, List<String> checks, Map<Measure, Duration> limits, OptionalLong seed) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, limits, seed, Experiment.NONE);
-    }
-
-    /** Without limits. */
-    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
-            Duration compactEvery, List<String> checks, OptionalLong seed) {
-        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, Map.of(), seed);
+    public Scenario withSeed(OptionalLong other) {
+        return with(Map.of("seed", other));
     }
 
     /** Returns this scenario with {@link #avoidKnownBugs}. */
-    public Scenario avoidingKnownBugs() {
-        return with(Map.of(AVOID_KNOWN_BUGS, true));
+    public Scenario avoidingKnownBugs(boolean wanted) {
+        return with(Map.of(AVOID_KNOWN_BUGS, wanted));
     }
 
     /** Returns this scenario with or without {@link #majorityFirst}. */
@@ -278,24 +228,19 @@ public record Scenario(
         return with(Map.of("sweep", time, SweepAim.FIELD, sweepAt.filter(any -> !time.isZero())));
     }
 
-    /** Those of one family, such as {@link Workload.Operating}. */
-    public <W extends Workload> Stream<W> workloads(Class<W> family) {
+    /** Returns its workloads of one class. */
+    public <W extends WorkloadDefinition> Stream<W> workloads(Class<W> family) {
         return workloads.stream().filter(family::isInstance).map(family::cast);
     }
 
-    /** Returns the definitions of its workloads. */
-    public List<WorkloadDefinition> definitions() {
-        return workloads.stream().map(Workload::definition).toList();
-    }
-
-    /** Returns the definitions of one class. */
-    public <D extends WorkloadDefinition> Stream<D> definitions(Class<D> family) {
-        return definitions().stream().filter(family::isInstance).map(family::cast);
+    /** Returns the workloads that take a share of the load. The others have clients of their own. */
+    public Stream<WorkloadDefinition> sharingWorkloads() {
+        return workloads.stream().filter(workload -> workload.share() > 0);
     }
 
     /** Of all keys that its workloads write, except for {@link #keySpaces} and the keys that services make. */
     public List<String> writtenPrefixes() {
-        return workloads(Workload.Writing.class).map(Workload::definition)
+        return workloads.stream().filter(workload -> workload.share() > 0 || workload instanceof SessionsWorkload)
                 .filter(workload -> !(workload instanceof CustomWorkload))
                 .filter(workload -> !(workload instanceof EtcdWorkload own)
                         || (own.keySpaces().isEmpty() && own.service().isEmpty()))
@@ -304,33 +249,33 @@ public record Scenario(
 
     /** Returns the prefixes by which its ballast and old keys are read; they are not among {@link #writtenPrefixes}. */
     public List<String> ballastPrefixes() {
-        return Stream.concat(definitions(BallastWorkload.class).flatMap(ballast -> ballast.ranges().stream()),
+        return Stream.concat(workloads(BallastWorkload.class).flatMap(ballast -> ballast.ranges().stream()),
                 aged() ? AgedStore.RANGES.stream() : Stream.empty()).toList();
     }
 
     /** Returns whether it has a workload that needs authentication to be on. */
     public boolean hasUsers() {
-        return definitions(EtcdWorkload.class).anyMatch(EtcdWorkload::hasUsers);
+        return workloads(EtcdWorkload.class).anyMatch(EtcdWorkload::hasUsers);
     }
 
     /** Returns whether it has a workload after which the members' hashes are compared. */
     public boolean comparesHashes() {
-        return definitions(EtcdWorkload.class).anyMatch(EtcdWorkload::comparesHashes);
+        return workloads(EtcdWorkload.class).anyMatch(EtcdWorkload::comparesHashes);
     }
 
     /** Returns the key spaces of its workloads of calls, whose keys may be any bytes. */
     public List<String> keySpaces() {
-        return definitions(EtcdWorkload.class).flatMap(workload -> workload.keySpaces().stream()).toList();
+        return workloads(EtcdWorkload.class).flatMap(workload -> workload.keySpaces().stream()).toList();
     }
 
     /** Returns how many informers watch. */
     public int informers() {
-        return definitions(EtcdWorkload.class).mapToInt(EtcdWorkload::informers).sum();
+        return workloads(EtcdWorkload.class).mapToInt(EtcdWorkload::informers).sum();
     }
 
     /** Returns about how long a run takes on an idle machine, with setup, recovery, final reads and judgement. */
     public Duration expectedRunTime() {
-        Duration leases = definitions().stream().map(WorkloadDefinition::leases)
+        Duration leases = workloads.stream().map(WorkloadDefinition::leases)
                 .max(Comparator.naturalOrder()).orElse(Duration.ZERO);
         return expectedLoadTime().plus(AROUND_LOAD).plus(leases.multipliedBy(2)).plus(sweep);
     }
@@ -370,7 +315,7 @@ public record Scenario(
     }
 
     /** The same with other workloads. */
-    public Scenario with(List<Workload> others) {
+    public Scenario with(List<WorkloadDefinition> others) {
         return with(Map.of("workloads", others));
     }
 
@@ -441,7 +386,7 @@ public record Scenario(
 
     /** Puts into the run event what promises are judged by, beside the answers. */
     public void tellJudge(ObjectNode run) {
-        definitions().forEach(workload -> PlannedWorkloads.write(workload, run));
+        workloads.forEach(workload -> PlannedWorkloads.write(workload, run));
         if (aged()) {
             PlannedWorkloads.write(new BallastWorkload(), run.put(AgedStore.FIELD, true));
         }

@@ -49,6 +49,6 @@ public final class ScenarioContent {
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
                         .toList())));
-        return WorkloadForm.withoutPaths(text, performed.definitions());
+        return WorkloadForm.withoutPaths(text, performed.workloads());
     }
 }

@@ -10,7 +10,7 @@ import io.minos.checker.internal.format.Typos;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.format.YamlTree;
 import io.minos.checker.internal.output.Secrets;
-import io.minos.checker.verdict.Measure;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
@@ -25,8 +25,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,18 +81,6 @@ public final class ScenarioFile {
 
     private static FileValue top(String file, JsonNode tree) {
         return FileValue.top(file, tree, ScenarioException::new);
-    }
-
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static Fields fields(String file, String yaml) {
-        return withParameters(file, yaml, Map.of());
-    }
-
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static Fields withParameters(String file, String yaml, Map<String, String> set) {
-        return new Fields(open(file, yaml, set).place());
     }
 
     /** Returns the top level of a scenario with its parameters filled in. Values for other names are ignored. */
@@ -198,12 +184,6 @@ public final class ScenarioFile {
         return unfilled(file, yaml, top -> new TreeMap<>(top.get(ScenarioForm.PARAMETERS)));
     }
 
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static <T> T read(ConfiguredFile source, Function<Fields, T> reader) {
-        return readTarget(source, top -> reader.apply(new Fields(top.place())));
-    }
-
     /** Returns what the reader makes of the top level of the file that a target names. */
     public static <T> T readTarget(ConfiguredFile source, Function<Mapping, T> reader) {
         String yaml = text(source.path());
@@ -220,12 +200,6 @@ public final class ScenarioFile {
             throw placed;
         }
     }
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static Fields fields(String file, String yaml, List<String> allowed) {
-        return Fields.of(file, "", tree(file, yaml), allowed);
-    }
-
     /** Returns whether a YAML file has this field at its top, by which a caller can tell what kind of file it is. */
     public static boolean hasField(Path file, String name) {
         return tree(file.toString(), text(file)).has(name);
@@ -234,12 +208,6 @@ public final class ScenarioFile {
     /** Returns the line of a field such as {@code limits.newLeader}, or of what should contain it; counted from 1. */
     public static int line(String yaml, String path) {
         return YamlTree.line(yaml, path).orElse(1);
-    }
-
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static Scenario scenario(Fields fields) {
-        return ScenarioForm.TOP.read(fields.value());
     }
 
     public static Scenario scenario(Mapping top) {
@@ -271,12 +239,6 @@ public final class ScenarioFile {
         return ClusterSection.nodeRange(ClusterSection.in(top), scenario(top).cluster().nodes());
     }
 
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static List<Integer> nodeCounts(Fields top) {
-        return nodeCounts(ScenarioForm.TOP.open(top.value()));
-    }
-
     /** As {@link #nodeCounts(Mapping)}, for a run on this target, whose own file may decide them. */
     public static List<Integer> nodeCounts(Mapping top, String target) {
         return TargetFile.of(target).filter(store -> store.decidesNodes(ClusterSection.in(top)))
@@ -293,31 +255,12 @@ public final class ScenarioFile {
         return MaelstromSection.SECTION.open(ClusterSection.in(top).at(ClusterSection.MAELSTROM));
     }
 
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static Fields maelstromSection(Fields top, List<String> allowed) {
-        return new Fields(ClusterSection.in(ScenarioForm.TOP.open(top.value())).place())
-                .mapping("maelstrom", allowed);
-    }
-
-    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
-    @Deprecated
-    public static Map<Measure, Duration> limits(Fields fields) {
-        Map<Measure, Duration> limits = new EnumMap<>(Measure.class);
-        for (Measure measure : Measure.values()) {
-            if (fields.has(measure.text())) {
-                limits.put(measure, fields.duration(measure.text(), Duration.ZERO));
-            }
-        }
-        return limits;
-    }
-
     public static boolean isTarget(String target) {
         return Stores.isTarget(target) || target.matches(Scenario.Cluster.MAELSTROM + ".+");
     }
 
     /** Every kind of workload, with its defaults. */
-    public static List<Workload> workloads() {
+    public static List<WorkloadDefinition> workloads() {
         return WorkloadForm.all();
     }
 
@@ -327,7 +270,7 @@ public final class ScenarioFile {
      * @param from how complaints name where the kinds come from
      * @throws ScenarioException one line, if one of them is no kind
      */
-    public static List<Workload> workloads(String from, List<String> kinds) {
+    public static List<WorkloadDefinition> workloads(String from, List<String> kinds) {
         return kinds.stream().map(kind -> top(from, JsonNodeFactory.instance.objectNode().put("kind", kind)))
                 .map(WorkloadForm.TYPE::read).toList();
     }

@@ -10,6 +10,7 @@ import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
@@ -88,7 +89,7 @@ final class ScenarioForm {
     static final Key<Scenario.Cluster> CLUSTER = TOP.key("cluster", ClusterSection.TYPE,
             "This [section](cluster.md) says which store is tested, and how its nodes are started or reached.")
             .orElse(ClusterSection.DEFAULT, "three reference nodes").from(Scenario::cluster).always();
-    static final Key<List<Workload>> WORKLOADS = TOP.key("workloads", Types.list(WorkloadForm.TYPE).inLines(),
+    static final Key<List<WorkloadDefinition>> WORKLOADS = TOP.key("workloads", Types.list(WorkloadForm.TYPE).inLines(),
             "The clients run these [workloads](workloads.md) at the same time. Only a Maelstrom program needs none.")
             .orElse(List.of()).from(Scenario::workloads);
     private static final Key<Duration> DURATION = TOP.key("duration", Types.DURATION, "The load lasts this long,"

@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.internal.format.YamlOutput;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import java.util.List;
@@ -20,20 +21,8 @@ public final class ScenarioText {
         return YamlOutput.lines(ScenarioForm.TOP.write(scenario, true));
     }
 
-    /** @deprecated use {@link #full} */
-    @Deprecated
-    public static YamlText of(Scenario s) {
-        return new YamlText(full(s));
-    }
-
-    /** @deprecated use {@link #brief} */
-    @Deprecated
-    public static YamlText withoutDefaults(Scenario s) {
-        return new YamlText(brief(s));
-    }
-
     /** Returns a workload's keys and values as a file has them, beginning with its kind. */
-    public static Map<String, Object> workload(Workload workload) {
+    public static Map<String, Object> workload(WorkloadDefinition workload) {
         return WorkloadForm.written(workload);
     }
 

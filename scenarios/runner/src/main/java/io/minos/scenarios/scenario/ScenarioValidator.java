@@ -64,7 +64,7 @@ public final class ScenarioValidator {
             throw new ScenarioException(file, "limits.after", "applies after the last heal, and the scenario has no fault");
         }
         List<String> checks = new ArrayList<>(CheckRegistry.names());
-        scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
+        scenario.workloads().stream().filter(CustomWorkload.class::isInstance)
                 .forEach(workload -> checks.add(PlannedWorkloads.CHECK_PREFIX + workload.kind()));
         for (int i = 0; i < scenario.checks().size(); i++) {
             String name = scenario.checks().get(i);
@@ -102,7 +102,7 @@ public final class ScenarioValidator {
                 open.add(fault.kind());
             } else if (step instanceof EpisodeStep.Await await && !episode.optional()
                     && await.state().equals(GeneralState.EXPIRING_LEASE.text())
-                    && scenario.definitions().stream().allMatch(workload -> workload.leases().isZero())) {
+                    && scenario.workloads().stream().allMatch(workload -> workload.leases().isZero())) {
                 throw new ScenarioException(file, place + ".await", "needs leases: workloads must name lease or lock");
             } else if (step instanceof EpisodeStep.Heal heal) {
                 if (heal.kind().isEmpty()) {
@@ -128,7 +128,7 @@ public final class ScenarioValidator {
         if (fault.trigger().repetition().isEmpty() && first.compareTo(scenario.duration()) >= 0) {
             throw new ScenarioException(file, path + ".at", "is " + Quantities.duration(first) + ", and the load ends after " + Quantities.duration(scenario.duration()));
         }
-        boolean withLeases = scenario.definitions().stream().anyMatch(workload -> !workload.leases().isZero());
+        boolean withLeases = scenario.workloads().stream().anyMatch(workload -> !workload.leases().isZero());
         if (fault.trigger().moment().filter(Moment.LeaseEnds.class::isInstance).isPresent() && !withLeases) {
             throw new ScenarioException(file, path + ".when", "waits for the end of a lease, and no client holds any: workloads must name lease or lock");
         }

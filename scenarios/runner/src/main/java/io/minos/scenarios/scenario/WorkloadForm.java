@@ -10,7 +10,7 @@ import io.minos.checker.internal.format.Section;
 import io.minos.checker.internal.format.Types;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.format.YamlOutput;
-import io.minos.checker.internal.workload.CompanionWorkload;
+import io.minos.checker.internal.workload.ClientWorkload;
 import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.judge.ModelSpec;
@@ -23,6 +23,7 @@ import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.workload.internal.AdapterWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,10 @@ import java.util.stream.Stream;
 /** Declares a workload of a scenario file: its kind, and then a key for each component of its record. */
 final class WorkloadForm {
     private static final String KIND = "kind";
+    /** Lists and the draws of seeds have these kinds first, and the others by their names. */
+    private static final List<String> FIRST_KINDS = List.of("register", "set", "txn", "api", "kubernetes", "auth",
+            "bank", "list-append", "counter", "long-fork", "lease", "lock", "lock-service", "election", "maintenance",
+            "sessions", "watch", "readers");
     private static final String SHARE = "The workloads divide the scenario's `rate` and `concurrency` in proportion to"
             + " their shares.";
     /** The lists and maps of a user's workload may hold other values than texts. */
@@ -46,23 +51,24 @@ final class WorkloadForm {
     }).described("mapping", Map.of("required", List.of(KIND), "additionalProperties", true,
             "properties", Map.of(KIND, Map.of("type", "string", "pattern", "\\."))));
 
-    static final ValueType<Workload> TYPE = Types.<WorkloadDefinition>variants(WorkloadForm::documented,
-            value -> section(defaults(value), false), workload -> section(defaults(workload), false))
-            .map(Workload::of, Workload::definition);
+    static final ValueType<WorkloadDefinition> TYPE = Types.<WorkloadDefinition>variants(WorkloadForm::documented,
+            value -> section(defaults(value), false), workload -> section(defaults(workload), false));
 
     private WorkloadForm() {}
 
     /** Returns every kind there is, as it is when a file says nothing but that. */
-    static List<Workload> all() {
-        return WorkloadRegistry.all().stream().sorted(ReleasedWorkloads.ORDER).map(Workload::of).toList();
+    static List<WorkloadDefinition> all() {
+        return WorkloadRegistry.all().stream().sorted(Comparator.<WorkloadDefinition>comparingInt(workload ->
+                FIRST_KINDS.contains(workload.kind()) ? FIRST_KINDS.indexOf(workload.kind()) : FIRST_KINDS.size())
+                .thenComparing(WorkloadDefinition::kind)).toList();
     }
 
     static List<String> kinds() {
-        return Stream.concat(all().stream().map(Workload::kind), Stream.of(TestCommandsWorkload.KIND)).toList();
+        return Stream.concat(all().stream().map(WorkloadDefinition::kind), Stream.of(TestCommandsWorkload.KIND)).toList();
     }
 
     private static List<ValueType<WorkloadDefinition>> documented() {
-        return Stream.concat(Stream.concat(all().stream().map(Workload::definition),
+        return Stream.concat(Stream.concat(all().stream(),
                 Stream.of(TestCommandsWorkload.defaults(), AdapterWorkload.defaults()))
                 .map(workload -> section(workload, true)), Stream.of(OF_CLASS)).toList();
     }
@@ -112,6 +118,7 @@ final class WorkloadForm {
             return value instanceof Path path ? Path.of(given.file()).toAbsolutePath().resolveSibling(path).normalize()
                     : value;
         });
+        if (!(workload instanceof ClientWorkload)) WorkloadBounds.positive("share", workload.share());
         if (workload instanceof AdapterWorkload defined && defined.flaw().isPresent()) {
             throw given.wrong(defined.flaw().orElseThrow());
         } else if (workload instanceof TestCommandsWorkload commands) {
@@ -140,13 +147,13 @@ final class WorkloadForm {
     }
 
     /** Returns a scenario's workloads, followed by those that are particular to the store of another file. */
-    static List<Workload> inherited(Scenario scenario, String target) {
+    static List<WorkloadDefinition> inherited(Scenario scenario, String target) {
         if (!target.startsWith(Programs.TARGET)) return scenario.workloads();
-        List<String> kinds = scenario.workloads().stream().map(Workload::kind).toList();
-        List<Workload> ofStore = ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(),
+        List<String> kinds = scenario.workloads().stream().map(WorkloadDefinition::kind).toList();
+        List<WorkloadDefinition> ofStore = ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(),
                 top -> top.get(ScenarioForm.WORKLOADS));
         return Stream.concat(scenario.workloads().stream(), ofStore.stream()
-                .filter(own -> own.definition() instanceof CustomWorkload && !kinds.contains(own.kind()))).toList();
+                .filter(own -> own instanceof CustomWorkload && !kinds.contains(own.kind()))).toList();
     }
 
     /** The kind is the name of a class, or one that Minos knows, or one that the other keys define. */
@@ -176,8 +183,8 @@ final class WorkloadForm {
                         : WorkloadRegistry.ofClass(workload.getClass().getName()));
     }
 
-    static Map<String, Object> written(Workload workload) {
-        return section(defaults(workload.definition()), false).write(workload.definition(), false);
+    static Map<String, Object> written(WorkloadDefinition workload) {
+        return section(defaults(workload), false).write(workload, false);
     }
 
     /** Returns the text of a scenario without its workloads' paths, which differ from one checkout to another. */
@@ -185,20 +192,5 @@ final class WorkloadForm {
         return workloads.stream().flatMap(workload -> Components.of((Record) workload).values().stream())
                 .filter(Path.class::isInstance).map(path -> YamlOutput.quoted(path.toString()))
                 .reduce(text, (shorter, path) -> shorter.replace(path, "path"));
-    }
-
-    /** Any workload for which {@link Workload} has no record. */
-    record DefinedWorkload(WorkloadDefinition definition) implements Workload.Operating {
-        DefinedWorkload {
-            WorkloadBounds.positive("share", definition.share());
-        }
-
-        /** One that takes no share of the load. */
-        record Companion(CompanionWorkload definition) implements Workload {
-            @Override
-            public String kind() {
-                return definition.kind();
-            }
-        }
     }
 }

@@ -12,7 +12,6 @@ import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Duration;
 import java.util.Collections;
@@ -85,9 +84,9 @@ public record Segmentation(Duration length, int count) {
             return Optional.of("episodes take no fixed time, so they cannot be divided into segments");
         } else if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             return Optional.of("an upgrade cannot be repeated in each segment");
-        } else if (scenario.definitions().stream().anyMatch(CustomWorkload.class::isInstance)) {
+        } else if (scenario.workloads().stream().anyMatch(CustomWorkload.class::isInstance)) {
             return Optional.of("only plain keys can be reset between segments, and no queues, logs or objects of your own");
-        } else if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+        } else if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return Optional.of("what test commands have written cannot be reset between segments");
         } else if (scenario.hasUsers()) {
             return Optional.of("the users of the workload auth cannot be reset between segments");
@@ -96,10 +95,10 @@ public record Segmentation(Duration length, int count) {
         } else if (Handover.resetsEverything(answers)) {
             return Optional.empty();
         }
-        List<String> plain = ScenarioFile.workloads().stream().map(Workload::definition)
+        List<String> plain = ScenarioFile.workloads().stream()
                 .filter(workload -> workload.traits().contains(WorkloadDefinition.Trait.PLAIN_KEYS))
                 .map(WorkloadDefinition::kind).toList();
-        return scenario.workloads().stream().map(Workload::kind).filter(kind -> !plain.contains(kind)).findFirst()
+        return scenario.workloads().stream().map(WorkloadDefinition::kind).filter(kind -> !plain.contains(kind)).findFirst()
                 .map(kind -> "on this store, segments can have only the workloads "
                         + String.join(", ", plain).replaceFirst(", (?=[^,]*$)", " and ") + ", and not " + kind);
     }

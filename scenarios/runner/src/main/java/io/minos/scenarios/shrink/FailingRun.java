@@ -13,6 +13,8 @@ import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -31,7 +33,6 @@ import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.shrink.Observation.Injection;
 import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
@@ -319,17 +320,17 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         List<String> texts = new ArrayList<>(Stream.ofNullable(anomaly.key()).toList());
         lines(anomaly).flatMap(index -> events.line(index).stream()).filter(event -> event.type() == Event.Type.INVOKE)
                 .forEach(event -> collectTexts(event.value(), texts));
-        Set<String> kinds = scenario.definitions().stream().filter(workload -> !workload.prefix().isEmpty())
+        Set<String> kinds = scenario.workloads().stream().filter(workload -> !workload.prefix().isEmpty())
                 .filter(workload -> texts.stream().anyMatch(text -> text.startsWith(workload.prefix())))
                 .map(WorkloadDefinition::kind).collect(Collectors.toCollection(TreeSet::new));
         if (anomaly.kind().equals(StuckKeys.STUCK.id())) {
             kinds.add(VanishingWorkload.KIND);
         }
         if (!kinds.isEmpty() && anomaly.operations().stream().anyMatch(index -> is(index, F.WATCH))) {
-            scenario.workloads(Workload.Watch.class).forEach(watch -> kinds.add(watch.kind()));
+            scenario.workloads(WatchWorkload.class).forEach(watch -> kinds.add(watch.kind()));
         }
         if (kinds.contains("register") && fingerprint().operation().equals("read")) {
-            scenario.workloads(Workload.Readers.class).forEach(readers -> kinds.add(readers.kind()));
+            scenario.workloads(ReadersWorkload.class).forEach(readers -> kinds.add(readers.kind()));
         }
         return kinds;
     }

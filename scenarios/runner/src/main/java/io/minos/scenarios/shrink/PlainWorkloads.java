@@ -2,7 +2,6 @@ package io.minos.scenarios.shrink;
 
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,9 +15,9 @@ final class PlainWorkloads {
     private PlainWorkloads() {}
 
     /** Returns the plain value of each option that does not have it. */
-    static Map<String, Object> extras(Workload workload) {
+    static Map<String, Object> extras(WorkloadDefinition workload) {
         Map<String, Object> extras = new LinkedHashMap<>();
-        if (!(workload.definition() instanceof Record options)) {
+        if (!(workload instanceof Record options)) {
             return extras;
         }
         Map<String, Object> defaults = defaults(options);
@@ -43,8 +42,8 @@ final class PlainWorkloads {
     }
 
     /** Returns how often a user's workload can be made smaller. Built-in ones are plainest with their defaults. */
-    static int stepsToSmallest(Workload workload) {
-        WorkloadDefinition definition = workload.definition();
+    static int stepsToSmallest(WorkloadDefinition workload) {
+        WorkloadDefinition definition = workload;
         int steps = 0;
         while (steps < STEPS_MAX && definition.huntDraw().rank() == WorkloadDefinition.Draw.UNRANKED
                 && !definition.smaller().equals(definition)) {
@@ -55,14 +54,14 @@ final class PlainWorkloads {
     }
 
     /** Returns the workload with all options plain, and with each single one. */
-    static Stream<Workload> variants(Workload workload) {
+    static Stream<WorkloadDefinition> variants(WorkloadDefinition workload) {
         Map<String, Object> extras = extras(workload);
         if (extras.isEmpty()) {
             return Stream.empty();
         }
         Stream<Map<String, Object>> singles = extras.keySet().stream().map(name -> Map.of(name, extras.get(name)));
         return Stream.concat(Stream.of(extras), singles)
-                .flatMap(changes -> ScenarioReductions.copy((Record) workload.definition(), changes).stream())
-                .map(plain -> Workload.of((WorkloadDefinition) plain)).distinct();
+                .flatMap(changes -> ScenarioReductions.copy((Record) workload, changes).stream())
+                .map(plain -> (WorkloadDefinition) plain).distinct();
     }
 }

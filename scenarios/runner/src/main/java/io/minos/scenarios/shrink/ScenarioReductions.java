@@ -1,11 +1,11 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.container.internal.ComposeSection;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import java.nio.file.Files;
@@ -62,14 +62,14 @@ public final class ScenarioReductions {
 
     /** Without one workload at a time. */
     public static List<Scenario> fewerWorkloads(Scenario scenario) {
-        List<Workload> all = scenario.workloads();
+        List<WorkloadDefinition> all = scenario.workloads();
         return with(scenario, "workloads",
                 all.stream().map(dropped -> all.stream().filter(other -> !other.equals(dropped)).toList()));
     }
 
     /** With one workload at a time replaced by each of its variants. */
-    public static List<Scenario> otherWorkloads(Scenario scenario, Function<Workload, Stream<Workload>> variants) {
-        List<Workload> all = scenario.workloads();
+    public static List<Scenario> otherWorkloads(Scenario scenario, Function<WorkloadDefinition, Stream<WorkloadDefinition>> variants) {
+        List<WorkloadDefinition> all = scenario.workloads();
         return with(scenario, "workloads", all.stream().flatMap(replaced -> variants.apply(replaced)
                 .map(variant -> all.stream().map(other -> other.equals(replaced) ? variant : other).toList())));
     }

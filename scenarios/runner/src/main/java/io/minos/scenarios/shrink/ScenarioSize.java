@@ -2,11 +2,11 @@ package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
@@ -71,7 +71,7 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
                     : 0.5 + injections(fault, scenario) * (4 + (drawn ? 1 : 0) + 0.3 * seconds(fault.duration()));
         }
         for (Episode episode : scenario.episodes()) weight += 4.5 * episode.faults().count() + 0.5 * episode.steps().size();
-        for (Workload workload : scenario.workloads()) {
+        for (WorkloadDefinition workload : scenario.workloads()) {
             weight += 3 + 0.4 * PlainWorkloads.extras(workload).size() + 0.9 * PlainWorkloads.stepsToSmallest(workload);
         }
         return weight + Stream.of(!scenario.compactEvery().isZero(), scenario.rate() > ShrinkCandidates.USUAL_RATE,

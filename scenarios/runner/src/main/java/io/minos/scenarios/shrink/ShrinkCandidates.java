@@ -1,5 +1,7 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
@@ -7,7 +9,6 @@ import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioValidator;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.scenario.internal.StoreAge;
@@ -70,7 +71,7 @@ final class ShrinkCandidates {
     }
 
     static Optional<Scenario> withInvolvedWorkloads(Scenario scenario, Observation observed) {
-        List<Workload> involved = scenario.workloads().stream()
+        List<WorkloadDefinition> involved = scenario.workloads().stream()
                 .filter(workload -> observed.workloads().contains(workload.kind())).toList();
         return ScenarioReductions.with(scenario, "workloads", Stream.of(involved)).stream().findFirst();
     }
@@ -119,12 +120,12 @@ final class ShrinkCandidates {
             add("fewer faults", 0.2 + 0.4 * kept, List.of(fewer));
         }
         for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
-            Workload dropped = scenario.workloads().stream().filter(each -> !fewer.workloads().contains(each))
+            WorkloadDefinition dropped = scenario.workloads().stream().filter(each -> !fewer.workloads().contains(each))
                     .findFirst().orElseThrow();
             // Another workload's writes may do as well, but nothing stands in for the watches that showed it.
             if (!observed.workloads().contains(dropped.kind())) {
                 add("fewer workloads", 0.6, List.of(fewer));
-            } else if (!(dropped instanceof Workload.Watch)) {
+            } else if (!(dropped instanceof WatchWorkload)) {
                 add("fewer workloads", 0.2, List.of(fewer));
             }
         }

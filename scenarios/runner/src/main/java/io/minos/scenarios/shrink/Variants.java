@@ -1,10 +1,10 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.shrink.ShrinkSearch.Failure;
 import io.minos.scenarios.shrink.Variant.Kinship;
@@ -127,7 +127,7 @@ final class Variants {
 
     /** A node that cannot start was hit at some system call. A sweep tries them in turn, and a script only by luck. */
     static Optional<Variant> sweep(Scenario scenario, Failure failure) {
-        List<Workload> workloads = scenario.workloads().stream().filter(Plan::canSweep).toList();
+        List<WorkloadDefinition> workloads = scenario.workloads().stream().filter(Plan::canSweep).toList();
         if (!failure.cannotStart() || failure.observation().crash().isPresent() || workloads.isEmpty()
                 || !scenario.promises().covers(FaultKind.POWER_CUT.text())) {
             return Optional.empty();

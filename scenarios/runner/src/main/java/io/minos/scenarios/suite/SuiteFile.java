@@ -42,7 +42,7 @@ public final class SuiteFile {
                 SuiteKeys.SECTION.map(suite -> content(suite, set)));
         List<List<Scenario>> scenarios = content.sources.stream()
                 .map(source -> content.overrides.stream().map(changed -> Catalogue.find(source, changed))
-                        .map(scenario -> content.avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario).toList()).toList();
+                        .map(scenario -> content.avoidKnownBugs ? scenario.avoidingKnownBugs(true) : scenario).toList()).toList();
         List<Regression> regressions = content.regressions.stream()
                 .flatMap(regression -> Regression.read(regression, content.targets()).stream()).toList();
         long count = (content.seeds.last() - content.seeds.first() + 1) * content.sources.size() * content.overrides.size()

@@ -3,13 +3,13 @@ package io.minos.scenarios.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class CatalogueTest {
         assertThat(Catalogue.names().get(0)).isEqualTo("default");
         assertThat(scenario.cluster().nodes()).isEqualTo(3);
         assertThat(scenario.concurrency()).isGreaterThanOrEqualTo(5);
-        assertThat(scenario.workloads()).extracting(Workload::kind).containsExactly("register", "readers", "set", "txn", "api", "maintenance", "sessions", "watch");
+        assertThat(scenario.workloads()).extracting(WorkloadDefinition::kind).containsExactly("register", "readers", "set", "txn", "api", "maintenance", "sessions", "watch");
         assertThat(scenario.faults()).extracting(FaultSpec::kind)
                 .hasSizeGreaterThanOrEqualTo(12)
                 .contains(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.DISK_FULL);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
@@ -25,7 +26,6 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Upgrades;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.scenario.internal.StorePace;
@@ -83,7 +83,7 @@ class ScenarioDrawTest {
                     assertThat(storm.cluster().flags()).containsEntry("election-timeout", "60");
                     assertThat(storm.cluster().nodes()).isGreaterThan(1);
                     assertThat(storm.faultKinds()).contains(FaultKind.KILL).doesNotContain(FaultKind.PAUSE);
-                }).flatMap(Scenario::workloads).map(Workload::kind).contains("watch", "txn").doesNotContain("ballast");
+                }).flatMap(Scenario::workloads).map(WorkloadDefinition::kind).contains("watch", "txn").doesNotContain("ballast");
     }
 
     @Test
@@ -160,7 +160,7 @@ class ScenarioDrawTest {
     @Test
     void large_registers_never_keep_a_full_disk_from_the_theme_operations() {
         assertThat(drawn("cluster: {target: etcd}")).filteredOn(run -> run.description().contains("operations"))
-                .flatMap(Scenario::definitions).filteredOn(workload -> workload.kind().equals("register")).isNotEmpty()
+                .flatMap(Scenario::workloads).filteredOn(workload -> workload.kind().equals("register")).isNotEmpty()
                 .noneMatch(workload -> workload.traits().contains(WorkloadDefinition.Trait.LARGE_VALUES));
     }
 
@@ -253,11 +253,11 @@ class ScenarioDrawTest {
     void any_four_runs_with_drawn_faults_have_every_workload() {
         List<Scenario> runs = drawn("").stream().filter(run -> !run.leaks() && run.sweep().isZero()
                 && !run.description().matches("profile (tour|contention).*")).toList();
-        List<String> kinds = runs.stream().flatMap(run -> run.workloads().stream()).map(Workload::kind).distinct()
+        List<String> kinds = runs.stream().flatMap(run -> run.workloads().stream()).map(WorkloadDefinition::kind).distinct()
                 .toList();
 
         for (int first = 0; first + 4 <= runs.size(); first++) {
-            assertThat(runs.subList(first, first + 4)).flatMap(Scenario::workloads).map(Workload::kind)
+            assertThat(runs.subList(first, first + 4)).flatMap(Scenario::workloads).map(WorkloadDefinition::kind)
                     .containsAll(kinds);
         }
     }
@@ -277,7 +277,7 @@ class ScenarioDrawTest {
         List<Scenario> sweeps = drawn("").stream().filter(run -> !run.sweep().isZero()).toList();
 
         assertThat(IntStream.range(1, sweeps.size())).isNotEmpty().allSatisfy(second ->
-                assertThat(sweeps.subList(second - 1, second + 1)).flatMap(Scenario::workloads).map(Workload::kind)
+                assertThat(sweeps.subList(second - 1, second + 1)).flatMap(Scenario::workloads).map(WorkloadDefinition::kind)
                         .contains("txn", "bank", "counter", "list-append", "long-fork"));
     }
 
@@ -297,7 +297,7 @@ class ScenarioDrawTest {
     void a_tour_has_the_families_and_the_workloads_that_storms_leave_out() {
         assertThat(drawn("cluster: {target: etcd}")).filteredOn(run -> run.description().startsWith("profile tour"))
                 .isNotEmpty().allSatisfy(run -> {
-                    assertThat(run.workloads()).map(Workload::kind).contains("lease", "lock", "auth");
+                    assertThat(run.workloads()).map(WorkloadDefinition::kind).contains("lease", "lock", "auth");
                     assertThat(run.faultKinds()).map(kind -> kind.definition().part().name())
                             .contains("CLIENTS", "CLOCK", "MEMBERSHIP");
                 });
@@ -307,7 +307,7 @@ class ScenarioDrawTest {
     void no_fault_releases_what_a_client_holds_when_it_vanishes_under_contention() {
         assertThat(drawn("")).filteredOn(run -> run.description().startsWith("profile contention")).isNotEmpty()
                 .allMatch(run -> run.allFaults().isEmpty())
-                .allSatisfy(run -> assertThat(run.workloads()).map(Workload::kind).contains("vanishing"));
+                .allSatisfy(run -> assertThat(run.workloads()).map(WorkloadDefinition::kind).contains("vanishing"));
     }
 
     @Test
@@ -363,8 +363,8 @@ class ScenarioDrawTest {
             Scenario busy = draw.draw(seed, 4).scenario();
 
             assertThat(busy.writtenPrefixes()).isEqualTo(idle.writtenPrefixes());
-            assertThat(busy.workloads(Workload.Watch.class).map(watch -> watch.restartEvery().dividedBy(4)))
-                    .isEqualTo(idle.workloads(Workload.Watch.class).map(Workload.Watch::restartEvery).toList());
+            assertThat(busy.workloads(WatchWorkload.class).map(watch -> watch.restartEvery().dividedBy(4)))
+                    .isEqualTo(idle.workloads(WatchWorkload.class).map(WatchWorkload::restartEvery).toList());
             assertThat(busy.cluster().flags().get("election-timeout")).isIn("500", "1000");
             assertThat(busy.rate()).isLessThanOrEqualTo(
                     idle.sweep().isZero() ? Math.max(60, idle.rate() / 4 + 1) : idle.rate());

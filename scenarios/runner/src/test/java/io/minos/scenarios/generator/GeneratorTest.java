@@ -11,13 +11,15 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.internal.workload.bank.BankWorkload;
 import io.minos.checker.internal.workload.counter.CounterWorkload;
 import io.minos.checker.internal.workload.listappend.ListAppendWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.txn.internal.check.TxnWorkload;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,15 +36,15 @@ class GeneratorTest {
     private static final int OPERATIONS = 5_000;
 
     static Stream<Generator> all() {
-        return Stream.of(new Workload.Register(1, 4, 50).generator(), new Workload.Set(1, 40).generator(),
-                new Workload.Txn(1, 3, 3, 25).generator(), mix());
+        return Stream.of(Generator.of(new RegisterWorkload(1, 4, 50, 0, 0), f -> true), Generator.of(new SetWorkload(1, 40), f -> true),
+                Generator.of(new TxnWorkload(1, 3, 3, 25), f -> true), mix());
     }
 
     private static Generator mix() {
         return new Mix(List.of(
-                new Mix.Part("r/", 4, new Workload.Register(1, 4, 50).generator()),
-                new Mix.Part("s/", 2, new Workload.Set(1, 40).generator()),
-                new Mix.Part("t/", 2, new Workload.Txn(1, 3, 3, 25).generator())));
+                new Mix.Part("r/", 4, Generator.of(new RegisterWorkload(1, 4, 50, 0, 0), f -> true)),
+                new Mix.Part("s/", 2, Generator.of(new SetWorkload(1, 40), f -> true)),
+                new Mix.Part("t/", 2, Generator.of(new TxnWorkload(1, 3, 3, 25), f -> true))));
     }
 
     @ParameterizedTest
@@ -68,7 +70,7 @@ class GeneratorTest {
 
     @Test
     void a_register_retires_after_its_operations_and_no_more_are_in_use_than_asked_for() {
-        List<Operation> operations = operations(new Workload.Register(1, 4, 50).generator(), 1);
+        List<Operation> operations = operations(Generator.of(new RegisterWorkload(1, 4, 50, 0, 0), f -> true), 1);
         Map<String, Long> uses = operations.stream().collect(Collectors.groupingBy(GeneratorTest::key, Collectors.counting()));
 
         assertThat(uses.values()).allMatch(count -> count <= 50);
@@ -79,7 +81,7 @@ class GeneratorTest {
     @Test
     void a_compare_and_set_mostly_expects_what_is_there_and_often_a_former_value() {
         var store = new HashMap<String, String>();
-        Generator generator = new Workload.Register(1, 2, 100).generator();
+        Generator generator = Generator.of(new RegisterWorkload(1, 2, 100, 0, 0), f -> true);
         var random = new SplittableRandom(11);
         int succeeded = 0;
         int tried = 0;
@@ -131,14 +133,14 @@ class GeneratorTest {
 
     @Test
     void an_unknown_outcome_teaches_nothing() {
-        Generator generator = new Workload.Register(1, 2, 100).generator();
+        Generator generator = Generator.of(new RegisterWorkload(1, 2, 100, 0, 0), f -> true);
 
         assertThat(generator.observe(Operation.request(new Action.Write("r/0", "x")), Outcome.of(new CallError("timeout", false, "")))).isEqualTo(generator);
     }
 
     @Test
     void a_set_retires_after_its_elements_and_is_asked_for_while_it_grows() {
-        List<Operation> operations = operations(new Workload.Set(1, 40).generator(), 1);
+        List<Operation> operations = operations(Generator.of(new SetWorkload(1, 40), f -> true), 1);
         Map<String, Long> sizes = operations.stream().filter(Operation.Add.class::isInstance)
                 .collect(Collectors.groupingBy(op -> key(op).substring(0, key(op).lastIndexOf('/') + 1), Collectors.counting()));
 
@@ -149,7 +151,7 @@ class GeneratorTest {
 
     @Test
     void a_transaction_keeps_to_one_group_and_a_group_retires() {
-        List<Operation> operations = operations(new Workload.Txn(1, 3, 3, 25).generator(), 1);
+        List<Operation> operations = operations(Generator.of(new TxnWorkload(1, 3, 3, 25), f -> true), 1);
         Function<Operation, List<String>> groups = op -> ((Action.Txn) op.asked()).micros().stream().map(micro -> micro.key().split("/")[1]).distinct().toList();
 
         assertThat(operations).allSatisfy(op -> assertThat(groups.apply(op)).hasSize(1));

@@ -3,10 +3,10 @@ package io.minos.scenarios.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LastingKeysGeneratorTest {
     private static List<Action> requests(int failures) {
-        Generator generator = new Workload.Register().generator();
+        Generator generator = Generator.of(new RegisterWorkload(), f -> true);
         RandomGenerator random = new SplittableRandom(1);
         List<Action> requests = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ class LeaseGeneratorTest {
 
     @Test
     void on_etcd_the_server_chooses_ids_and_leases_are_renewed_on_both_sides_of_their_expiry() {
-        play(new Workload.Lease().generator(f -> true));
+        play(Generator.of(new LeaseWorkload(), f -> true));
 
         assertThat(firstRenewals.keySet()).anyMatch(id -> id >= SERVERS_IDS_FROM);
         assertThat(firstRenewals.values()).anyMatch(millis -> millis >= 2_940 && millis < 3_000)
@@ -60,7 +60,7 @@ class LeaseGeneratorTest {
 
     @Test
     void another_store_gets_none_of_these() {
-        play(new Workload.Lease().generator(f -> !F.ONLY_ETCD.contains(f)));
+        play(Generator.of(new LeaseWorkload(), f -> !F.ONLY_ETCD.contains(f)));
 
         assertThat(firstRenewals.keySet()).isNotEmpty().allMatch(id -> id < SERVERS_IDS_FROM);
         assertThat(requests).extracting(Action::f).doesNotContain(F.LEASE_TIME_TO_LIVE, F.LEASES);

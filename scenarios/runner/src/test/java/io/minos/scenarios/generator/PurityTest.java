@@ -7,7 +7,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -22,17 +21,12 @@ class PurityTest {
     private static final String[] PACKAGES = {"io.minos.scenarios.generator", "io.minos.scenarios.etcd.internal.api",
         "io.minos.scenarios.etcd.internal.kubernetes", "io.minos.scenarios.etcd.internal.maintenance"};
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(PACKAGES)
-            .that(DescribedPredicate.describe("are no forwarders", type -> !isForwarder(type)));
+            .importPackages(PACKAGES);
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of(STORM, "io.minos.scenarios.load", "io.minos.checker.internal",
                     "io.minos.checker.txn.internal.check")).toList())
             .that(DescribedPredicate.describe("are the runner's, or generators of workloads",
                     type -> type.getName().startsWith("io.minos.scenarios.") || type.isAssignableTo(OperationGenerator.class)));
-
-    private static boolean isForwarder(JavaClass type) {
-        return type.isAnnotatedWith(Deprecated.class) || type.getEnclosingClass().filter(PurityTest::isForwarder).isPresent();
-    }
 
     @Test
     void generators_know_values_and_operations_only() {

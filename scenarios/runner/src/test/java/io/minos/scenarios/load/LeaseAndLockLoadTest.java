@@ -9,11 +9,14 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Value;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.lease.LockCheck;
+import io.minos.checker.internal.lease.LockWorkload;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -25,14 +28,12 @@ import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.load.LeasingStore.Bug;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -45,8 +46,8 @@ class LeaseAndLockLoadTest {
     private static final long MILLI = 1_000_000;
     private static final long LOAD = 30_000 * MILLI;
     private static final long END = LOAD + 12_000 * MILLI;
-    private static final Workload LEASES = new Workload.Lease(1, 5, 2, 3, 40);
-    private static final Workload LOCKS = new Workload.Lock(1, 2, 3, 2, 5, false);
+    private static final WorkloadDefinition LEASES = new LeaseWorkload(1, 5, 2, 3, 40);
+    private static final WorkloadDefinition LOCKS = new LockWorkload(1, 2, 3, 2, 5, false);
 
     @ParameterizedTest
     @CsvSource({"1", "2", "3"})
@@ -102,8 +103,8 @@ class LeaseAndLockLoadTest {
         World(Bug bug, long seed) {
             random = new SplittableRandom(seed);
             store = new LeasingStore(bug, () -> now, this::told);
-            Scenario scenario = new Scenario("load", "", new Scenario.Cluster("reference", 1, Map.of(), 1 << 20), List.of(LEASES, LOCKS), List.of(), Duration.ofNanos(LOAD), 200, 6,
-                    Duration.ofSeconds(3), Duration.ZERO, List.of(), OptionalLong.empty());
+            Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 1, Map.of(), 1 << 20), List.of(LEASES, LOCKS), List.of(), Duration.ofNanos(LOAD), 200, 6,
+                    Duration.ofSeconds(3), Duration.ZERO);
             List<Integer> clients = List.of(0, 1, 2, 3, 4, 5);
             clients.forEach(client -> processes.add(numbers++));
             plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, List.of(), List.of()), random.split(), 0);
@@ -134,7 +135,7 @@ class LeaseAndLockLoadTest {
         /** After the load one client goes on looking, as a run does. */
         private void load() {
             if (now > LOAD) {
-                recorded.perform("looker-" + numbers, new Operation.Range(""));
+                recorded.perform("looker-" + numbers, Operation.request(new Action.Range("", false)));
                 at(now + 250 * MILLI, this::load);
                 return;
             }

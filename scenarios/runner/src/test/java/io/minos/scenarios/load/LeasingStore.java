@@ -9,10 +9,7 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
-import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
-import io.minos.client.operation.LeaseOperation;
-import io.minos.client.operation.LockOperation;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,13 +74,13 @@ final class LeasingStore {
     }
 
     Outcome<Answer> perform(Operation request) {
-        Operation operation = PlugInStore.released(request);
-        Object answer = operation instanceof LeaseOperation lease ? ofLease(lease) : operation instanceof LockOperation lock ? ofLock(lock) : ofKeys(operation);
+        Action operation = request.asked();
+        Object answer = operation instanceof LeaseAction lease ? ofLease(lease) : operation instanceof LockAction lock ? ofLock(lock) : ofKeys(operation);
         return answer instanceof Action told ? Outcome.ok(new Answer(told, new Event.Facts(revision, 2, "n1"))) : Outcome.of(new CallError((String) answer, true, ""));
     }
 
-    private Object ofKeys(Operation operation) {
-        if (operation instanceof Operation.Range range) {
+    private Object ofKeys(Action operation) {
+        if (operation instanceof Action.Range range) {
             List<Kv> found = List.copyOf(keys.subMap(range.prefix(), range.prefix() + Character.MAX_VALUE).values());
             return new Action.Range(range.prefix(), false, found, found.size());
         }
@@ -91,16 +88,16 @@ final class LeasingStore {
     }
 
     /** An action, or an error's name. */
-    private Object ofLease(LeaseOperation operation) {
+    private Object ofLease(LeaseAction operation) {
         Lease lease = leases.get(operation.lease());
         long now = clockNanos.getAsLong();
-        if (operation instanceof LeaseOperation.Grant grant) {
+        if (operation instanceof LeaseAction.Grant grant) {
             if (lease != null && bug != Bug.GRANTS_TWICE) {
                 return "lease-exists";
             }
-            leases.putIfAbsent(grant.lease(), new Lease(grant.ttlSeconds(), now));
-            return new LeaseAction.Grant(grant.lease(), grant.ttlSeconds(), grant.ttlSeconds());
-        } else if (operation instanceof LeaseOperation.KeepAlive) {
+            leases.putIfAbsent(grant.lease(), new Lease(grant.ttl(), now));
+            return new LeaseAction.Grant(grant.lease(), grant.ttl(), grant.ttl());
+        } else if (operation instanceof LeaseAction.KeepAlive) {
             if (lease != null && bug != Bug.EXPIRES_IN_SPITE_OF_RENEWAL) {
                 lease.renew(now);
             }
@@ -108,12 +105,12 @@ final class LeasingStore {
             return new LeaseAction.KeepAlive(operation.lease(), lives ? 2L : 0L);
         } else if (lease == null) {
             return "lease-not-found";
-        } else if (operation instanceof LeaseOperation.Put put) {
+        } else if (operation instanceof LeaseAction.Put put) {
             put(put.key(), put.value(), put.lease());
         } else {
             revoke(operation.lease(), lease);
         }
-        return operation.asked();
+        return operation;
     }
 
     private void revoke(long id, Lease lease) {
@@ -124,8 +121,8 @@ final class LeasingStore {
         }
     }
 
-    private Object ofLock(LockOperation operation) {
-        if (operation instanceof LockOperation.Try attempt) {
+    private Object ofLock(LockAction operation) {
+        if (operation instanceof LockAction.Try attempt) {
             boolean enters = !keys.containsKey(attempt.key());
             if (enters && !leases.containsKey(attempt.lease())) {
                 return "lease-not-found";
@@ -135,14 +132,14 @@ final class LeasingStore {
             Comparator<Kv> byAge = Comparator.comparingLong(Kv::create);
             Optional<Kv> owner = keys.subMap(attempt.lock(), attempt.lock() + Character.MAX_VALUE).values().stream().min(bug == Bug.NEWEST_OWNS_THE_LOCK ? byAge.reversed() : byAge);
             return new LockAction.Try(attempt.lock(), attempt.key(), attempt.lease(), enters, keys.get(attempt.key()).create(), new Seen(owner.orElseThrow()));
-        } else if (operation instanceof LockOperation.Release release) {
+        } else if (operation instanceof LockAction.Release release) {
             boolean there = keys.containsKey(release.key());
             delete(there ? List.of(release.key()) : List.of());
             return new LockAction.Release(release.key(), there ? 1L : 0L);
-        } else if (operation instanceof LockOperation.GuardedRead read) {
+        } else if (operation instanceof LockAction.GuardedRead read) {
             return new LockAction.GuardedRead(read.key(), read.holder(), seen(keys.get(read.key())));
         }
-        var write = (LockOperation.GuardedWrite) operation;
+        var write = (LockAction.GuardedWrite) operation;
         Kv holder = keys.get(write.holder());
         boolean passes = !write.fenced() || bug == Bug.FENCE_LETS_ALL_PASS || holder != null && holder.create() == write.create();
         Kv before = passes ? put(write.key(), write.value(), 0) : null;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.internal.workload.Magnitudes;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -12,13 +16,11 @@ import io.minos.client.operation.Operation;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -28,19 +30,19 @@ class LoadPlanTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
 
-    private static LoadPlan<String> plan(List<String> clients, List<String> readers, Duration compactEvery, Workload... workloads) {
-        Scenario scenario = new Scenario("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(workloads), List.of(), Duration.ofSeconds(10), 100,
-                Math.max(1, clients.size()), Duration.ofSeconds(1), compactEvery, List.of(), OptionalLong.empty());
+    private static LoadPlan<String> plan(List<String> clients, List<String> readers, Duration compactEvery, WorkloadDefinition... workloads) {
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(workloads), List.of(), Duration.ofSeconds(10), 100,
+                Math.max(1, clients.size()), Duration.ofSeconds(1), compactEvery);
         return new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, readers, List.of()), new SplittableRandom(1), 0);
     }
 
     private static LoadPlan<String> planFor(Predicate<Operation> answers) {
-        Scenario scenario = new Scenario("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS), List.of(), Duration.ofSeconds(10), 100,
-                1, Duration.ofSeconds(1), Duration.ofSeconds(1), List.of(), OptionalLong.empty());
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS), List.of(), Duration.ofSeconds(10), 100,
+                1, Duration.ofSeconds(1), Duration.ofSeconds(1));
         return new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of()), answers, new SplittableRandom(1), 0);
     }
 
-    private static final Workload REGISTERS = new Workload.Register(1, 3, 50);
+    private static final WorkloadDefinition REGISTERS = new RegisterWorkload(1, 3, 50, 0, 0);
 
     private static Outcome<Answer> ok(Operation operation, long revision) {
         return Outcome.ok(new Answer(operation.asked(), new Event.Facts(revision, 1, null)));
@@ -150,7 +152,7 @@ class LoadPlanTest {
 
     @Test
     void readers_read_what_was_changed_last_and_nothing_before_anything_was() {
-        LoadPlan<String> plan = plan(List.of(), List.of("r1", "r2"), Duration.ZERO, REGISTERS, new Workload.Readers(10));
+        LoadPlan<String> plan = plan(List.of(), List.of("r1", "r2"), Duration.ZERO, REGISTERS, new ReadersWorkload(10));
         assertThat(plan.next(SECOND)).isEmpty();
         plan.ended("elsewhere", Operation.request(new Action.Write("r/9", "v")), ok(Operation.request(new Action.Write("r/9", "v")), 5), SECOND);
         assertThat(List.of(plan.next(SECOND).orElseThrow(), plan.next(SECOND).orElseThrow()))
@@ -163,8 +165,8 @@ class LoadPlanTest {
 
     @Test
     void sessions_write_read_elsewhere_and_read_the_past_about_the_last_compaction() {
-        Scenario scenario = new Scenario("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new Workload.Sessions(2, 10)), List.of(), Duration.ofSeconds(10), 1,
-                1, Duration.ofSeconds(1), Duration.ofSeconds(1), List.of(), OptionalLong.empty());
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(2, 10)), List.of(), Duration.ofSeconds(10), 1,
+                1, Duration.ofSeconds(1), Duration.ofSeconds(1));
         LoadPlan<String> plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of("s", "t")), new SplittableRandom(1), 0);
         List<Operation> operations = play(plan, 10 * SECOND, 1_000);
         List<Operation> sessions = operations.stream().filter(operation -> operation.toString().contains("c/")).toList();
@@ -176,8 +178,8 @@ class LoadPlanTest {
 
     @Test
     void a_session_rests_after_an_error() {
-        Scenario scenario = new Scenario("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new Workload.Sessions(1, 100)), List.of(), Duration.ofSeconds(10), 1,
-                1, Duration.ofSeconds(1), Duration.ZERO, List.of(), OptionalLong.empty());
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(1, 100)), List.of(), Duration.ofSeconds(10), 1,
+                1, Duration.ofSeconds(1), Duration.ZERO);
         LoadPlan<String> plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of(), List.of(), List.of("s")), new SplittableRandom(1), 0);
         LoadPlan.Order<String> order = plan.next(0).orElseThrow();
         plan.ended("s", order.operation(), Outcome.of(new CallError("timeout", false, "")), 0);

@@ -2,7 +2,7 @@ package io.minos.scenarios.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.scenario.Workload;
+import io.minos.checker.internal.watch.WatchWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -14,7 +14,7 @@ class PinnedWatchTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_pinned_watch_records_whether_its_stream_asks_for_progress(boolean asks) {
-        var groups = new WatchGroups(new Workload.Watch(2, 0, Duration.ofSeconds(4), false, asks), List.of("r/"),
+        var groups = new WatchGroups(new WatchWorkload(2, 0, Duration.ofSeconds(4), false, asks, 1, 0, false), List.of("r/"),
                 List.of(), () -> "0", new SplittableRandom(1));
 
         assertThat(groups.pinnedCourse(0).next().asksProgress()).isEqualTo(asks);

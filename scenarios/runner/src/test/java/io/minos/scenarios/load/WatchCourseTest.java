@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSpec;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -90,11 +90,11 @@ class WatchCourseTest {
 
     @Test
     void a_watcher_starts_in_the_future_and_asks_for_progress_only_if_its_workload_says_so() {
-        assertThat(starts(new Workload.Watch(1, 1, Duration.ofSeconds(1), true, true))).allMatch(WatchSpec::asksProgress).anyMatch(spec -> spec.startRevision() > 1_001);
-        assertThat(starts(new Workload.Watch())).noneMatch(WatchSpec::asksProgress).allMatch(spec -> spec.startRevision() <= 1_000);
+        assertThat(starts(new WatchWorkload(1, 1, Duration.ofSeconds(1), true, true, 1, 0, false))).allMatch(WatchSpec::asksProgress).anyMatch(spec -> spec.startRevision() > 1_001);
+        assertThat(starts(new WatchWorkload())).noneMatch(WatchSpec::asksProgress).allMatch(spec -> spec.startRevision() <= 1_000);
     }
 
-    private static List<WatchSpec> starts(Workload.Watch workload) {
+    private static List<WatchSpec> starts(WatchWorkload workload) {
         WatchCourse old = new WatchCourse("r/", 0, true, workload);
         var random = new SplittableRandom(1);
         return Stream.generate(() -> {
@@ -114,7 +114,7 @@ class WatchCourseTest {
 
     @Test
     void old_watchers_visit_every_workload_and_the_others_keep_theirs() {
-        var groups = new WatchGroups(new Workload.Watch(), List.of("r/", "s/", "l/"), List.of(), () -> "0", new SplittableRandom(1));
+        var groups = new WatchGroups(new WatchWorkload(), List.of("r/", "s/", "l/"), List.of(), () -> "0", new SplittableRandom(1));
         WatchCourse resuming = groups.course(1);
         WatchCourse old = groups.course(3);
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
@@ -12,19 +14,18 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.scenario.ApiWorkload;
-import io.minos.scenarios.scenario.AuthWorkload;
+import io.minos.scenarios.etcd.internal.api.ApiWorkload;
+import io.minos.scenarios.etcd.internal.api.AuthWorkload;
+import io.minos.scenarios.etcd.internal.maintenance.MaintenanceWorkload;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.KnownBugTriggers;
-import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Upgrades;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.etcd.EtcdBinary;
 import io.minos.scenarios.store.etcd.EtcdKind;
@@ -135,7 +136,7 @@ class PlanTest {
         assertThat(old.skippedWorkloads()).containsOnlyKeys("api.revisionsInWrites", "watch.future", "compactEvery");
         assertThat(old.scenario().compactEvery()).isZero();
         assertThat(old.scenario().workloads(ApiWorkload.class)).noneMatch(ApiWorkload::revisionsInWrites).hasSize(1);
-        assertThat(old.scenario().workloads(Workload.Watch.class)).noneMatch(Workload.Watch::future).hasSize(1);
+        assertThat(old.scenario().workloads(WatchWorkload.class)).noneMatch(WatchWorkload::future).hasSize(1);
     }
 
     @Test
@@ -143,9 +144,9 @@ class PlanTest {
         Scenario asked = scenario("{kind: register}, {kind: watch, perStream: 3, negative: true}", "");
         Plan plain = Plan.of(asked, Offer.ofOperations(f -> !f.equals(WatchOptions.NAME)));
 
-        assertThat(plain.scenario().workloads(Workload.Watch.class)).containsExactly(new Workload.Watch());
+        assertThat(plain.scenario().workloads(WatchWorkload.class)).containsExactly(new WatchWorkload());
         assertThat(plain.limitsOfVerdict()).anyMatch(sentence -> sentence.startsWith("Only whole prefixes are watched"));
-        assertThat(Plan.of(asked, EXISTING, false).scenario().workloads(Workload.Watch.class))
+        assertThat(Plan.of(asked, EXISTING, false).scenario().workloads(WatchWorkload.class))
                 .singleElement().matches(watch -> watch.perStream() == 3 && !watch.negative());
     }
 
@@ -156,7 +157,7 @@ class PlanTest {
         plan.describeIn(facts);
 
         assertThat(plan.scenario().faultKinds()).containsExactly(FaultKind.KILL);
-        assertThat(plan.scenario().workloads()).extracting(Workload::kind).containsExactly("register");
+        assertThat(plan.scenario().workloads()).extracting(WorkloadDefinition::kind).containsExactly("register");
         assertThat(facts.path("faultsLeftOut").asText()).isEqualTo("compact");
         LeftOut.describe(plan, plan.asked(), facts);
         assertThat(facts.path("partsLeftOut").asText()).startsWith("the workload watch needs watch");
@@ -331,6 +332,6 @@ class PlanTest {
         Plan plan = Plan.of(asked, EXISTING, false);
 
         assertThat(plan.differences()).hasSize(2).allMatch(line -> line.contains("which Minos does not send"));
-        assertThat(plan.scenario().workloads(Workload.Watch.class)).noneMatch(Workload.Watch::negative);
+        assertThat(plan.scenario().workloads(WatchWorkload.class)).noneMatch(WatchWorkload::negative);
     }
 }

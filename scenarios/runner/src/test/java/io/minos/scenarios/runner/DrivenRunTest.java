@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -87,8 +88,8 @@ class DrivenRunTest {
             var store = new RecordedStore(run.recorder(), system.connect("n1", TIMEOUT), "n1");
             String process = run.ids().next();
             for (int i = 0; i < WRITES; i++) {
-                store.perform(process, new Operation.Write("k" + i, "v" + i)).join();
-                store.perform(process, new Operation.Read("k0")).join();
+                store.perform(process, Operation.request(new Action.Write("k" + i, "v" + i, null))).join();
+                store.perform(process, Operation.request(new Action.Read("k0"))).join();
             }
             return run.end(() -> {}, TIMEOUT, List.of("k"), TIMEOUT.multipliedBy(10));
         }

@@ -10,11 +10,9 @@ import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
-import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.Administration;
-import io.minos.client.operation.Operation.MicroOp;
+import io.minos.checker.history.Action.Administration;
 import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
@@ -92,7 +90,7 @@ class MemoryCluster implements SystemUnderTest {
     private final TreeMap<String, @Nullable Kv> previous = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<Watch> watches = new ArrayList<>();
-    private final List<Operation.Write> resendable = new ArrayList<>();
+    private final List<Action.Write> resendable = new ArrayList<>();
     private final List<Action.Member> members = new ArrayList<>(List.of(new Action.Member("a", false), new Action.Member("b", false), new Action.Member("c", false)));
     private int ids = 0x10;
     private long revision = 1;
@@ -171,8 +169,7 @@ class MemoryCluster implements SystemUnderTest {
         }
 
         @Override
-        public CompletableFuture<Outcome<Answer>> perform(Operation request) {
-            Operation operation = PlugInStore.released(request);
+        public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
             Outcome<Answer> intercepted = intercept(node, operation);
             if (intercepted != null) {
                 return CompletableFuture.completedFuture(intercepted);
@@ -180,27 +177,27 @@ class MemoryCluster implements SystemUnderTest {
             synchronized (MemoryCluster.this) {
                 Object answer = answer(operation);
                 Outcome<Answer> outcome = answer instanceof CallError error ? Outcome.of(error) : Outcome.ok(new Answer((Action) answer, new Event.Facts(revision, 2, node)));
-                return CompletableFuture.completedFuture(operation instanceof Operation.Write write ? answered(write, outcome) : outcome);
+                return CompletableFuture.completedFuture(operation instanceof Operation.Asked && operation.asked() instanceof Action.Write write ? answered(write, outcome) : outcome);
             }
         }
 
         /** An {@link Action}, or a {@link CallError}. */
         private Object answer(Operation operation) {
-            if (operation instanceof Operation.Read read) {
+            if (operation.asked() instanceof Action.Read read) {
                 return new Action.Read(read.key(), read.serializable(), seen(lies(Lie.STALE_READ) ? previous.getOrDefault(read.key(), null) : current.get(read.key())));
-            } else if (operation instanceof Operation.Write write) {
+            } else if (operation instanceof Operation.Asked && operation.asked() instanceof Action.Write write) {
                 return new Action.Write(write.key(), write.value(), seen(lies(Lie.LOST_WRITE) ? forget(write.key()) : put(write.key(), write.value())));
             } else if (operation instanceof Operation.Add add) {
                 put(add.key(), add.value());
                 if (lies(Lie.LOST_ELEMENT)) {
                     current.remove(add.key());
                 }
-            } else if (operation instanceof Operation.Delete delete) {
+            } else if (operation.asked() instanceof Action.Delete delete) {
                 Kv before = remove(delete.key());
                 return new Action.Delete(delete.key(), before == null ? 0L : 1L, seen(before));
-            } else if (operation instanceof Operation.Cas cas) {
+            } else if (operation.asked() instanceof Action.Cas cas) {
                 return cas(cas);
-            } else if (operation instanceof Operation.Txn txn) {
+            } else if (operation.asked() instanceof Action.Txn txn) {
                 return txn(txn);
             } else if (operation.asked() instanceof Action.Compact compact && compact.revision() <= compacted) {
                 return new CallError("compacted", true, "");
@@ -208,9 +205,9 @@ class MemoryCluster implements SystemUnderTest {
                 return new CallError("future-revision", true, "");
             } else if (operation.asked() instanceof Action.Compact compact) {
                 compacted = compact.revision();
-            } else if (operation instanceof Operation.ReadAt read) {
+            } else if (operation.asked() instanceof Action.ReadAt read) {
                 return readAt(read);
-            } else if (operation instanceof Operation.Administration administration) {
+            } else if (operation.asked() instanceof Administration administration) {
                 return administration(administration);
             } else {
                 return range((Action.Range) operation.asked(), operation instanceof Operation.FinalRead);
@@ -218,7 +215,7 @@ class MemoryCluster implements SystemUnderTest {
             return operation.asked();
         }
 
-        private Object readAt(Operation.ReadAt read) {
+        private Object readAt(Action.ReadAt read) {
             if (read.revision() < compacted && !lies(Lie.SERVED_COMPACTED) || read.revision() > revision) {
                 return new CallError(read.revision() > revision ? "future-revision" : "compacted", true, "");
             }
@@ -231,13 +228,13 @@ class MemoryCluster implements SystemUnderTest {
             return new Action.ReadAt(read.key(), read.revision(), read.serializable(), seen(kv));
         }
 
-        private Action administration(Operation.Administration operation) {
+        private Action administration(Administration operation) {
             if (operation instanceof Administration.MemberAdd add) {
                 members.add(new Action.Member(Integer.toHexString(lies(Lie.REUSED_ID) ? ids : ids++), add.learner()));
                 return new Action.Administration.MemberAdd(add.learner(), members.get(members.size() - 1).id());
             } else if (operation instanceof Administration.MemberRemove remove) {
                 members.removeIf(member -> member.id().equals(remove.id()));
-                return operation.asked();
+                return operation;
             } else if (operation instanceof Administration.MemberList) {
                 return new Action.Administration.MemberList(members);
             }
@@ -263,7 +260,7 @@ class MemoryCluster implements SystemUnderTest {
     }
 
     /** The answer, unless it gets lost on the way; then what the harness makes of that. */
-    private Outcome<Answer> answered(Operation.Write write, Outcome<Answer> outcome) {
+    private Outcome<Answer> answered(Action.Write write, Outcome<Answer> outcome) {
         if (lies(Lie.TIMEOUT_AS_FAILURE)) {
             return Outcome.of(new CallError("timeout", true, ""));
         }
@@ -274,7 +271,7 @@ class MemoryCluster implements SystemUnderTest {
             // what was sent ten writes ago is sent once more now, and answered as if that had been all
             resendable.add(write);
             if (lies(Lie.RETRY) && resendable.size() > 10) {
-                Operation.Write old = resendable.get(resendable.size() - 10);
+                Action.Write old = resendable.get(resendable.size() - 10);
                 put(old.key(), old.value());
             }
         }
@@ -326,7 +323,7 @@ class MemoryCluster implements SystemUnderTest {
         List.copyOf(watches).forEach(watch -> watch.deliver(sent));
     }
 
-    private Action cas(Operation.Cas cas) {
+    private Action cas(Action.Cas cas) {
         Kv now = current.get(cas.key());
         boolean holds = now == null ? cas.expect() == null : now.value().equals(cas.expect());
         if (holds) {
@@ -335,20 +332,20 @@ class MemoryCluster implements SystemUnderTest {
         return new Action.Cas(cas.key(), cas.expect(), cas.value(), holds, holds ? null : seen(now));
     }
 
-    private Action txn(Operation.Txn txn) {
+    private Action txn(Action.Txn txn) {
         boolean stale = lies(Lie.STALE_TXN);
         SortedMap<String, @Nullable Kv> before = stale ? new TreeMap<>(previous) : Collections.emptySortedMap();
         int first = changes.size();
-        boolean writes = txn.ops().stream().anyMatch(op -> op instanceof MicroOp.Write || op instanceof MicroOp.Delete && current.containsKey(op.key()));
+        boolean writes = txn.micros().stream().anyMatch(op -> op instanceof Action.Micro.Write || op instanceof Action.Micro.Delete && current.containsKey(op.key()));
         revision += writes ? 1 : 0;
         List<Action.Micro> micros = new ArrayList<>();
-        for (MicroOp op : txn.ops()) {
-            Action.Micro told = op.asked();
-            if (op instanceof MicroOp.Write write) {
+        for (Action.Micro op : txn.micros()) {
+            Action.Micro told = op;
+            if (op instanceof Action.Micro.Write write) {
                 record(write.key(), next(write.key(), write.value()));
-            } else if (op instanceof MicroOp.Delete delete && current.containsKey(delete.key())) {
+            } else if (op instanceof Action.Micro.Delete delete && current.containsKey(delete.key())) {
                 record(delete.key(), null);
-            } else if (op instanceof MicroOp.Read) {
+            } else if (op instanceof Action.Micro.Read) {
                 Kv kv = stale && before.containsKey(op.key()) ? before.get(op.key()) : current.get(op.key());
                 told = new Action.Micro.Read(op.key(), seen(kv == null ? null : new Kv(op.key(), kv.value(), 0, kv.mod(), 0, 0)));
             }

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.internal.format.Typos;
+import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.lease.LockWorkload;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.txn.internal.check.TxnWorkload;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -58,8 +64,8 @@ class ScenarioFileTest {
                 """);
 
         assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster("etcd:/opt/etcd", 5, Map.of("snapshot-count", "500", "pre-vote", "true"), 64 << 20));
-        assertThat(scenario.workloads()).containsExactly(new Workload.Register(3, 7, 90, 0, 3), new Workload.Set(1, 11), new Workload.Txn(2, 4, 5, 6),
-                new Workload.Lease(1, 4, 3, 2, 9), new Workload.Lock(1, 3, 4, 5, 6, true), new Workload.Watch(9, 3, Duration.ofMillis(1500)));
+        assertThat(scenario.workloads()).containsExactly(new RegisterWorkload(3, 7, 90, 0, 3), new SetWorkload(1, 11), new TxnWorkload(2, 4, 5, 6),
+                new LeaseWorkload(1, 4, 3, 2, 9), new LockWorkload(1, 3, 4, 5, 6, true), new WatchWorkload(9, 3, Duration.ofMillis(1500), false, false, 1, 0, false));
         assertThat(scenario.faults()).containsExactly(
                 new FaultSpec(FaultKind.PARTITION, new Target.Leader(), Map.of(), new Trigger.After(Duration.ofMillis(1500)), Duration.ofSeconds(2)),
                 new FaultSpec(FaultKind.LATENCY, new Target.Named(List.of("n1", "n2")), Map.of("latency", "80ms"), new Trigger.Operations(100), Duration.ZERO),

@@ -2,12 +2,12 @@ package io.minos.scenarios.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.shrink.Observation.Injection;
@@ -137,7 +137,7 @@ class ShrinkSearchTest {
 
     /** A storm meets any bug of its kinds now and then. A script must aim at the leader, with the set's load. */
     private static double ofLeader(FaultKind kind, double chance, Scenario scenario) {
-        if (!scenario.faultKinds().contains(kind) || scenario.workloads(Workload.Set.class).findAny().isEmpty()) return 0;
+        if (!scenario.faultKinds().contains(kind) || scenario.workloads(SetWorkload.class).findAny().isEmpty()) return 0;
         return scenario.hasStorm() ? 0.03 : scenario.episodes().stream()
                 .anyMatch(episode -> episode.node() instanceof Target.Leader) ? chance : 0;
     }

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.profile.OlderProfiles;
+import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
@@ -17,7 +19,6 @@ import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class ShrinkingTest {
     private static Judgement losesUnderPartitions(Path file, Path directory, boolean failFast) {
         Scenario scenario = ScenarioFile.read(file);
         return LostWriteRun.write(directory, scenario.faultKinds().contains(FaultKind.PARTITION)
-                && scenario.workloads(Workload.Set.class).findAny().isPresent(), "e1", "");
+                && scenario.workloads(SetWorkload.class).findAny().isPresent(), "e1", "");
     }
 
     private String draft(String value, String scenario) throws IOException {
@@ -87,7 +88,7 @@ class ShrinkingTest {
         ShrinkResult result = shrink(ShrinkingTest::losesUnderPartitions);
         Scenario small = ScenarioFile.read(result.scenario());
         assertThat(small.allFaults()).map(FaultSpec::kind).containsExactly(FaultKind.PARTITION);
-        assertThat(small.workloads()).extracting(Workload::kind).containsExactly("set");
+        assertThat(small.workloads()).extracting(WorkloadDefinition::kind).containsExactly("set");
         assertThat(result.after()).isEqualTo(ScenarioSize.of(small));
         assertThat(result.repeatRate().failed()).isEqualTo(result.repeatRate().runs()).isGreaterThanOrEqualTo(5);
         assertThat(result.report()).hasContent("the report of " + result.failingRun());

@@ -6,7 +6,6 @@ import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.Randomness;
 import io.minos.scenarios.draw.Dice;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.Swarm.Focus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * @param users clients that authenticate; 0: authentication is off
  * @param askProgressEvery zero: clients that watch never ask for it
  */
-record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duration timeout, Duration compactEvery, int leases, int users, Duration askProgressEvery) {
+record DrawnLoad(List<WorkloadDefinition> workloads, double rate, int concurrency, Duration timeout, Duration compactEvery, int leases, int users, Duration askProgressEvery) {
     private static final int REQUESTS_PER_TTL_MIN = 15;
 
     static DrawnLoad of(Randomness randomness, Focus focus) {
@@ -38,7 +37,7 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
         List<WorkloadDefinition> workloads = servable(workloads(randomness, users > 0), rate);
         // Any lease makes the check of leases ask for reads of leased keys, which a lease holder sends.
         int holdersMin = workloads.stream().allMatch(workload -> workload.leases().isZero()) ? 0 : 1;
-        return new DrawnLoad(workloads.stream().map(Workload::of).toList(), rate,
+        return new DrawnLoad(workloads.stream().toList(), rate,
                 dice.between(2, 12),
                 Duration.ofMillis(focus == Focus.FAULTS ? dice.scaled(200, 2_000) : dice.scaled(300, 5_000)),
                 dice.chance(0.5) ? Duration.ofMillis(dice.scaled(500, 10_000)) : Duration.ZERO,
@@ -49,7 +48,7 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
 
     private static DrawnLoad ofRegisters(Dice dice) {
         WorkloadDefinition.Draw registers = WorkloadRegistry.named("register").orElseThrow().simulationDraw();
-        return new DrawnLoad(List.of(Workload.of(registers.parameters().apply(dice))), dice.oneOf(50, 100),
+        return new DrawnLoad(List.of(registers.parameters().apply(dice)), dice.oneOf(50, 100),
                 dice.between(15, 40), Duration.ofMillis(dice.scaled(200, 1_000)),
                 Duration.ofMillis(dice.scaled(500, 5_000)), dice.chance(0.5) ? dice.between(1, 5) : 0, 0,
                 Duration.ZERO);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.sim;
 
+import io.minos.checker.internal.workload.register.SessionsWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
@@ -7,7 +8,6 @@ import io.minos.node.sim.SimulatedMember;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class SimulatedLoad {
         this.endNanos = system.agenda().now() + scenario.duration().toNanos();
         List<Client> clients = clients(scenario.concurrency(), false);
         List<Client> readers = LoadPlan.readsPerSecond(scenario) == 0 ? List.of() : clients(system.members().size(), false);
-        List<Client> roaming = clients(LoadPlan.sessions(scenario).map(Workload.Sessions::clients).orElse(0), true);
+        List<Client> roaming = clients(LoadPlan.sessions(scenario).map(SessionsWorkload::clients).orElse(0), true);
         this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, readers, roaming), SimulatorOffer::simulates, operation -> true,
                 system.cluster().randomness().stream("load", 0), system.agenda().now());
         goOn();

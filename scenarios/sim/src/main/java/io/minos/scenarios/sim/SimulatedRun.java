@@ -7,6 +7,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.internal.revision.Compactions;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.raft.Membership;
 import io.minos.node.replica.Effects;
@@ -18,7 +19,6 @@ import io.minos.node.sim.promise.Promises;
 import io.minos.scenarios.etcd.internal.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,7 +160,7 @@ public final class SimulatedRun {
         if (scenario.hasUsers()) {
             runUntil(simulated.settleWithin(), new SimulatedAuthSetup(system, scenario.timeout())::isDone, "auth");
         }
-        SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
+        SimulatedWatchers watchers = new SimulatedWatchers(system, scenario.workloads(WatchWorkload.class).findFirst(), scenario.writtenPrefixes(),
                 scenario.keySpaces(), simulated.askProgressEvery());
         Informers informers = SimulatedInformers.start(system, scenario.informers());
         LeaseHolders leases = new LeaseHolders(system, simulated.leases(), scenario.timeout());
@@ -250,7 +250,7 @@ public final class SimulatedRun {
 
     /** Zero: nobody asked for one. */
     private Duration longestLease(LeaseHolders holders) {
-        return scenario.definitions().stream().map(WorkloadDefinition::leases)
+        return scenario.workloads().stream().map(WorkloadDefinition::leases)
                 .filter(timeToLive -> !timeToLive.isZero()).map(system.requests()::timeToLive)
                 .reduce(holders.longest(), (one, other) -> one.compareTo(other) > 0 ? one : other);
     }

@@ -2,6 +2,7 @@ package io.minos.scenarios.sim;
 
 import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Components;
@@ -10,7 +11,6 @@ import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -86,7 +86,7 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     }
 
     /** Returns the same with other workloads. */
-    public SimulatedScenario with(List<Workload> workloads) {
+    public SimulatedScenario with(List<WorkloadDefinition> workloads) {
         Scenario changed = scenario.with(workloads);
         return new SimulatedScenario(changed, world, settleWithin, leases, changed.hasUsers() ? 0 : users,
                 askProgressEvery, operationsMax, extensionsMax);

@@ -128,7 +128,7 @@ public final class SimulatedScenarioFile {
         if (scenario.faults().stream().anyMatch(FaultSpec::needsDetection)) {
             throw new ScenarioException(file + ": files and stays need real files; use 'minos run " + file + "'");
         }
-        if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+        if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             throw new ScenarioException(file + ": test commands need real processes: use 'minos run " + file + "'");
         }
         ScenarioException.located(file, "", () -> Plan.of(scenario, new SimulatorOffer(file)));

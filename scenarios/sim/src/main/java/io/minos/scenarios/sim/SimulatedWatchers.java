@@ -2,13 +2,13 @@ package io.minos.scenarios.sim;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.load.WatchCourse;
 import io.minos.scenarios.load.WatchGroups;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +41,11 @@ final class SimulatedWatchers {
      * @param keySpaces of the binary keys watched
      * @param askProgressEvery zero: never
      */
-    SimulatedWatchers(SimulatedSystem system, Optional<Workload.Watch> workload, List<String> prefixes, List<String> keySpaces,
+    SimulatedWatchers(SimulatedSystem system, Optional<WatchWorkload> workload, List<String> prefixes, List<String> keySpaces,
             Duration askProgressEvery) {
         this.system = system;
         this.random = system.cluster().randomness().stream("watchers", 0);
-        this.groups = new WatchGroups(workload.orElseGet(Workload.Watch::new), prefixes, keySpaces, system.ids()::next, random);
+        this.groups = new WatchGroups(workload.orElseGet(WatchWorkload::new), prefixes, keySpaces, system.ids()::next, random);
         this.asksProgress = !askProgressEvery.isZero();
         workload.ifPresent(this::begin);
         if (!watchers.isEmpty() && !askProgressEvery.isZero()) {
@@ -60,7 +60,7 @@ final class SimulatedWatchers {
         }
     }
 
-    private void begin(Workload.Watch workload) {
+    private void begin(WatchWorkload workload) {
         for (int i = 0; i < workload.streams(); i++) {
             LongSupplier readingNanos = random.nextInt(SLOW_ONE_IN) == 0 ? () -> random.nextLong(SLOW_NANOS_MAX) : () -> 0;
             Watcher watcher = new Watcher(i, readingNanos);

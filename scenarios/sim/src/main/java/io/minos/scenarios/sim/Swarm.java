@@ -6,8 +6,6 @@ import io.minos.scenarios.draw.Dice;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
-import java.util.List;
-import java.util.OptionalLong;
 
 /** Draws from a seed what a simulation is like: the world, the load, and every fault with its time. */
 public final class Swarm {
@@ -41,9 +39,9 @@ public final class Swarm {
         Scenario.Cluster cluster = DrawnWorld.cluster(randomness, focus, members);
         WorldOptions world = DrawnWorld.of(randomness, focus, cluster);
         DrawnLoad load = DrawnLoad.of(randomness, focus);
-        Scenario scenario = new Scenario("swarm-" + seed, "drawn from seed " + seed, cluster, load.workloads(),
+        Scenario scenario = Scenario.plain("swarm-" + seed, "drawn from seed " + seed, cluster, load.workloads(),
                 DrawnFaults.of(randomness, focus, world, duration), duration, overrides.rate().orElse(load.rate()),
-                overrides.concurrency().orElse(load.concurrency()), load.timeout(), load.compactEvery(), List.of(), OptionalLong.empty());
+                overrides.concurrency().orElse(load.concurrency()), load.timeout(), load.compactEvery());
         return new SimulatedScenario(scenario, world, SETTLE_WITHIN,
                 load.leases(), load.users(), load.askProgressEvery(), SimulatedScenario.WITHOUT_END,
                 overrides.duration().isPresent() ? 0 : EXTENSIONS_MAX);

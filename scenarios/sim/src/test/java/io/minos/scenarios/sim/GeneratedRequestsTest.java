@@ -7,6 +7,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Endpoint;
 import io.minos.client.OpenWatch;
 import io.minos.client.Outcome;
@@ -19,19 +20,17 @@ import io.minos.client.coverage.RequestCounter;
 import io.minos.client.operation.EtcdStore;
 import io.minos.etcd.api.*;
 import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.etcd.internal.api.AuthWorkload;
+import io.minos.scenarios.etcd.internal.maintenance.MaintenanceWorkload;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.scenario.AuthWorkload;
-import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -52,8 +51,8 @@ class GeneratedRequestsTest {
 
     @BeforeAll
     static void playEveryWorkload() throws ReflectiveOperationException {
-        List<Workload> withEveryOption = new ArrayList<>();
-        for (Workload workload : ofEtcd()) {
+        List<WorkloadDefinition> withEveryOption = new ArrayList<>();
+        for (WorkloadDefinition workload : ofEtcd()) {
             withEveryOption.add(withEveryOption(workload));
         }
         // Among the other workloads, the administrator of auth makes too few changes to reach every kind.
@@ -62,9 +61,9 @@ class GeneratedRequestsTest {
     }
 
     /** Queues, logs, ids, selects and test commands send no request of etcd's API. */
-    private static List<Workload> ofEtcd() {
-        return ScenarioFile.workloads().stream().filter(workload -> !(workload.definition() instanceof CustomWorkload)
-                && !(workload.definition() instanceof CompanionWorkload)
+    private static List<WorkloadDefinition> ofEtcd() {
+        return ScenarioFile.workloads().stream().filter(workload -> !(workload instanceof CustomWorkload)
+                && !(workload instanceof CompanionWorkload)
                 && !List.of(F.TEST_COMMANDS, "predicate").contains(workload.kind())).toList();
     }
 
@@ -73,10 +72,10 @@ class GeneratedRequestsTest {
         RequestCounter counter = new RequestCounter();
         EtcdStore store = new EtcdStore(counter.counting(new AcceptingEndpoint()));
         RandomGenerator random = new SplittableRandom(1);
-        for (Workload workload : ofEtcd()) {
-            if (workload instanceof Workload.Operating operating && (workload instanceof MaintenanceWorkload
+        for (WorkloadDefinition workload : ofEtcd()) {
+            if (workload.share() > 0 && (workload instanceof MaintenanceWorkload
                     || !workload.missing(SimulatorOffer::simulates).isEmpty())) {
-                Generator generator = operating.generator();
+                Generator generator = Generator.of(workload, f -> true);
                 for (int i = 0; i < 2_000; i++) {
                     Generator.Step step = generator.next(random, Duration.ofMillis(40).toNanos() * i);
                     generator = step.next().observe(step.operation(), store.perform(step.operation()).join());
@@ -144,7 +143,7 @@ class GeneratedRequestsTest {
         }
     }
 
-    private static Workload withEveryOption(Workload workload) throws ReflectiveOperationException {
+    private static WorkloadDefinition withEveryOption(WorkloadDefinition workload) throws ReflectiveOperationException {
         RecordComponent[] components = workload.getClass().getRecordComponents();
         Class<?>[] types = new Class<?>[components.length];
         Object[] values = new Object[components.length];
@@ -156,11 +155,10 @@ class GeneratedRequestsTest {
         return workload.getClass().getConstructor(types).newInstance(values);
     }
 
-    private static ApiCoverage play(List<Workload> workloads) {
-        var scenario = new Scenario("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30),
+    private static ApiCoverage play(List<WorkloadDefinition> workloads) {
+        var scenario = Scenario.plain("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30),
                 workloads.stream().filter(workload -> workload.missing(SimulatorOffer::simulates).isEmpty()).toList(),
-                List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofMillis(500), List.of(),
-                OptionalLong.empty());
+                List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofMillis(500));
         Played played = SimulatedRun.play(new SimulatedScenario(scenario, WorldOptions.quiet(3),
                 Duration.ofSeconds(60), 0, 0, Duration.ZERO, SimulatedScenario.WITHOUT_END), 1);
         return played.history().stream().filter(event -> event.f().equals(F.COVERAGE))

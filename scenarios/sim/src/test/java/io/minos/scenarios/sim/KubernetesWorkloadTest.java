@@ -19,13 +19,12 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.scenario.KubernetesWorkload;
+import io.minos.scenarios.etcd.internal.kubernetes.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -37,9 +36,9 @@ class KubernetesWorkloadTest {
     private static final History HISTORY = History.of(PLAYED.history());
 
     private static SimulatedScenario scenario() {
-        Scenario scenario = new Scenario("k8s", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20),
+        Scenario scenario = Scenario.plain("k8s", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20),
                 List.of(new KubernetesWorkload(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
-                Duration.ofSeconds(2), Duration.ZERO, List.of(), OptionalLong.empty());
+                Duration.ofSeconds(2), Duration.ZERO);
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0,
                 SimulatedScenario.WITHOUT_END);
     }

@@ -9,18 +9,23 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.txn.internal.check.TxnWorkload;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.scenario.ApiWorkload;
+import io.minos.scenarios.etcd.internal.api.ApiWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -29,14 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatedRunTest {
-    private static SimulatedScenario quiet(List<Workload> workloads) {
-        Scenario scenario = new Scenario("quiet", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), workloads, List.of(), Duration.ofSeconds(10), 100, 10,
-                Duration.ofSeconds(2), Duration.ofSeconds(3), List.of(), OptionalLong.empty());
+    private static SimulatedScenario quiet(List<WorkloadDefinition> workloads) {
+        Scenario scenario = Scenario.plain("quiet", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), workloads, List.of(), Duration.ofSeconds(10), 100, 10,
+                Duration.ofSeconds(2), Duration.ofSeconds(3));
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 2, SimulatedScenario.WITHOUT_END);
     }
 
-    private static final List<Workload> ALL = List.of(new Workload.Register(3, 5, 40), new Workload.Set(1, 50), new Workload.Txn(1, 3, 4, 30),
-            new Workload.Watch(4, 1, Duration.ofSeconds(2)), new Workload.Readers(3), new Workload.Sessions(2, 8));
+    private static final List<WorkloadDefinition> ALL = List.of(new RegisterWorkload(3, 5, 40, 0, 0), new SetWorkload(1, 50), new TxnWorkload(1, 3, 4, 30),
+            new WatchWorkload(4, 1, Duration.ofSeconds(2), false, false, 1, 0, false), new ReadersWorkload(3), new SessionsWorkload(2, 8));
 
     @Test
     void a_quiet_world_keeps_every_promise_and_leaves_no_doubt() {
@@ -49,8 +54,8 @@ class SimulatedRunTest {
 
     @Test
     void drawn_watches_have_every_shape_and_are_refused_and_canceled_in_mid_stream() {
-        var watch = new Workload.Watch(3, 1, Duration.ofSeconds(2), true, true, 8, 1, true);
-        Played played = SimulatedRun.play(quiet(List.of(new Workload.Register(), new ApiWorkload(), watch)), 1);
+        var watch = new WatchWorkload(3, 1, Duration.ofSeconds(2), true, true, 8, 1, true);
+        Played played = SimulatedRun.play(quiet(List.of(new RegisterWorkload(), new ApiWorkload(), watch)), 1);
         List<WatchStream> watches = History.of(played.history()).watches();
 
         assertThat(played.violation()).isEmpty();
@@ -156,8 +161,8 @@ class SimulatedRunTest {
 
     @Test
     void no_workload_shares_its_keys_with_another_or_with_the_simulators_own_clients() {
-        Stream<String> ofWorkloads = ScenarioFile.workloads().stream().filter(Workload.Writing.class::isInstance)
-                .map(workload -> ((Workload.Writing) workload).prefix());
+        Stream<String> ofWorkloads = ScenarioFile.workloads().stream().filter(workload -> !workload.prefix().isEmpty())
+                .map(WorkloadDefinition::prefix);
 
         assertThat(Stream.concat(ofWorkloads, Stream.of(Anomaly.PROBE_PREFIX, LeaseHolders.PREFIX, UserAdministrator.PREFIX)))
                 .doesNotHaveDuplicates();

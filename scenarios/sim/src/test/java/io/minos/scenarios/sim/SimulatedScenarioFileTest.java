@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -13,10 +14,10 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,16 +46,17 @@ class SimulatedScenarioFileTest {
 
     @Test
     void what_no_swarm_draws_reads_back_equal_too() {
-        Scenario scenario = new Scenario("odd", "said: \"it's\\odd\",\n{1.50} # \u00e9 ", new Scenario.Cluster("reference", 2, Map.of("snapshot-count", "0100"), 12_345),
-                List.of(new Workload.Set(1, 1)),
+        Scenario scenario = Scenario.plain("odd", "said: \"it's\\odd\",\n{1.50} # \u00e9 ", new Scenario.Cluster("reference", 2, Map.of("snapshot-count", "0100"), 12_345),
+                List.of(new SetWorkload(1, 1)),
                 List.of(new FaultSpec(FaultKind.KILL, new Target.OneOf(List.of(new Target.Any(), new Target.Named(List.of("n1", "n2")), new Target.Leader())),
                                 Map.of(), new Trigger.Every(Duration.ofNanos(1_234_567_891), Duration.ofMillis(1)), Duration.ofNanos(7)),
                         new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.Every(Duration.ZERO, Duration.ofSeconds(1), true), Duration.ofMillis(1)),
                         new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.When(new Moment.FollowerLags(5), new Trigger.After(Duration.ofSeconds(1))), Duration.ZERO),
                         new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.When(new Moment.LeaseEnds(Duration.ofMillis(5)), new Trigger.After(Duration.ZERO)), Duration.ZERO),
                         new FaultSpec(FaultKind.PAUSE, new Target.All(), Map.of(), new Trigger.Operations(5), Duration.ZERO)),
-                Duration.ofMinutes(90), 0.1, 1, Duration.ofMillis(1), Duration.ofSeconds(1), List.of("watch", "availability"),
-                Map.of(Measure.ELSEWHERE, Duration.ofMillis(1_234_567), Measure.NEW_LEADER, Duration.ofMillis(1)), OptionalLong.of(-1));
+                Duration.ofMinutes(90), 0.1, 1, Duration.ofMillis(1), Duration.ofSeconds(1))
+                .withLimits(Map.of(Measure.ELSEWHERE, Duration.ofMillis(1_234_567), Measure.NEW_LEADER, Duration.ofMillis(1))).withSeed(OptionalLong.of(-1));
+        scenario = Components.changed(scenario, (name, value) -> name.equals("checks") ? List.of("watch", "availability") : value);
         WorldOptions quiet = WorldOptions.quiet(2);
         SimulatedScenario odd = new SimulatedScenario(scenario, new WorldOptions(2, new WorldOptions.Net(1, 2, WorldOptions.Net.Shape.LONG_TAIL, 1e-9, 1, false),
                 new WorldOptions.Disk(3, 0), new WorldOptions.Clocks(0.1, 4), quiet.node()), Duration.ofNanos(1), 9, 3, Duration.ofMillis(5), 17);
@@ -63,7 +65,7 @@ class SimulatedScenarioFileTest {
     }
 
     static Stream<String> names() {
-        return Catalogue.names().stream().filter(name -> Catalogue.scenario(name).faults().stream().allMatch(fault -> fault.kind().existsInSimulator()));
+        return Catalogue.names().stream().filter(name -> Catalogue.scenario(name).faults().stream().allMatch(fault -> new SimulatorOffer(name).lacks(fault.kind()).isEmpty()));
     }
 
     @ParameterizedTest

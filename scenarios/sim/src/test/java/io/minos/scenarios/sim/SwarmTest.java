@@ -2,11 +2,12 @@ package io.minos.scenarios.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.lease.LockWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.Overrides;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -41,7 +42,7 @@ class SwarmTest {
         Map<FaultKind, Integer> inPlay = new EnumMap<>(FaultKind.class);
         MANY.forEach(drawn -> drawn.scenario().faults().stream().map(FaultSpec::kind).distinct().forEach(kind -> inPlay.merge(kind, 1, Integer::sum)));
 
-        assertThat(inPlay).containsOnlyKeys(Arrays.stream(FaultKind.values()).filter(FaultKind::existsInSimulator).toArray(FaultKind[]::new));
+        assertThat(inPlay).containsOnlyKeys(Arrays.stream(FaultKind.values()).filter(kind -> new SimulatorOffer("").lacks(kind).isEmpty()).toArray(FaultKind[]::new));
         assertThat(inPlay.values()).allMatch(scenarios -> scenarios >= 20 && scenarios <= 300);
         assertThat(MANY).filteredOn(drawn -> drawn.scenario().faults().isEmpty()).hasSizeBetween(10, 90);
     }
@@ -53,7 +54,7 @@ class SwarmTest {
 
     @Test
     void some_have_leases_and_some_have_locks() {
-        for (Class<?> kind : List.of(Workload.Lease.class, Workload.Lock.class)) {
+        for (Class<?> kind : List.of(LeaseWorkload.class, LockWorkload.class)) {
             assertThat(MANY).filteredOn(drawn -> drawn.scenario().workloads().stream().anyMatch(kind::isInstance)).hasSizeBetween(40, 210);
         }
     }

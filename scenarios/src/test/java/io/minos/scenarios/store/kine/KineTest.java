@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.scenarios.etcd.internal.kubernetes.KubernetesWorkload;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.NodePlace;
@@ -45,7 +45,7 @@ class KineTest {
         Plan plan = Plan.of(THREE_NODES, KINE, false);
 
         assertThat(plan.scenario().cluster().nodes()).isEqualTo(1);
-        assertThat(plan.scenario().workloads()).extracting(Workload::kind).containsExactly("kubernetes");
+        assertThat(plan.scenario().workloads()).extracting(WorkloadDefinition::kind).containsExactly("kubernetes");
         assertThat(plan.skippedChecks()).containsKeys("convergence", "serializable-reads")
                 .doesNotContainKeys("api", "watch");
         assertThat(plan.differences()).startsWith(

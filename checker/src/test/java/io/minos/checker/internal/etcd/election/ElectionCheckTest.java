@@ -2,7 +2,6 @@ package io.minos.checker.internal.etcd.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Script;
 import io.minos.checker.history.Action;
@@ -18,6 +17,7 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Seen;
 import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.service.ServiceSummary;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.function.Function;
@@ -55,7 +55,7 @@ class ElectionCheckTest {
     void a_resignation_ends_an_outage_of_writes_and_a_read_of_the_leader_does_not() {
         Script run = read(elected().fault("kill"), 1, "v1", 2, 2, 1, 2).pass(3).ok(RESIGN, 3);
 
-        assertThat(AvailabilityReckoning.of(run.history()).availability().recoveries()).singleElement()
+        assertThat(ServiceSummary.of(run.history()).availability().recoveries()).singleElement()
                 .satisfies(recovery -> assertThat(recovery.writesMillis()).isBetween(3_000L, 3_100L));
     }
 

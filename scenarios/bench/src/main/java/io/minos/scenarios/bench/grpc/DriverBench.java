@@ -3,6 +3,7 @@ package io.minos.scenarios.bench.grpc;
 import io.grpc.ManagedChannel;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.bench.Round;
 import io.minos.scenarios.bench.Rounds;
 import io.minos.scenarios.cluster.ClusterSpec;
@@ -12,7 +13,6 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.DriverSession;
 import io.minos.scenarios.runner.DriverSession.Count;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.etcd.EtcdProgram;
 import java.io.IOException;
@@ -92,7 +92,7 @@ public record DriverBench(StoreProgram program, Scenario scenario, int rounds, D
     public void run(Consumer<String> out) throws IOException, InterruptedException {
         out.accept(String.format(Locale.ROOT, "%s, %s, workloads %s; %s of %s for each load, after %s of warm-up",
                 Quantity.of(scenario.cluster().nodes(), "node"), Quantity.of(scenario.concurrency(), "client"),
-                scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", ")),
+                scenario.workloads().stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", ")),
                 Quantity.of(rounds, "round"), Quantities.duration(round), Quantities.duration(warmUp)));
         var spec = new ClusterSpec(program, scenario, directory.resolve(RunLogs.NODES), Optional.empty(),
                 new SplittableRandom(seed));

@@ -114,14 +114,14 @@ public final class AttachOptions implements RunRequest.ClusterAttachment {
      */
     public void confirm(List<Scenario> runs, PrintWriter terminal) {
         List<Scenario> breaking = runs.stream().filter(run -> !run.faults().isEmpty()
-                || TestCommandsWorkload.in(run.definitions()).isPresent()).toList();
+                || TestCommandsWorkload.in(run.workloads()).isPresent()).toList();
         if (breaking.isEmpty()) {
             return;
         }
         for (Scenario run : breaking) {
             terminal.println(run.name() + " breaks the cluster at " + Endpoints.of(run.cluster().target()).orElseThrow() + ", which Minos has not started:");
             TimeLine.faults(terminal, run);
-            TestCommandsWorkload.in(run.definitions()).ifPresent(commands -> terminal.println("  the test commands in "
+            TestCommandsWorkload.in(run.workloads()).ifPresent(commands -> terminal.println("  the test commands in "
                     + commands.directory() + " run as written; only their keys under $MINOS_PREFIX are removed"));
             run.cluster().hosts().ifPresent(hosts ->
                     terminal.println("  its hosts are reached through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).toList())));

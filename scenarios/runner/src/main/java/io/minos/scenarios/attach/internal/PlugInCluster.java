@@ -8,6 +8,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
@@ -26,7 +27,6 @@ import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.StoreUrls;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.ClusterShape;
@@ -122,7 +122,7 @@ public final class PlugInCluster extends GuestCluster {
         Map<String, String> flags = new TreeMap<>(program.flagsWhenJudged());
         flags.putAll(scenario.cluster().flags());
         store.useFlags(flags);
-        probes = new WorkloadProbes(scenario.definitions());
+        probes = new WorkloadProbes(scenario.workloads());
         store.useProbes(probes);
         redirect = new LeaderRedirect(nodes(), LeaderRedirect.REFUSED);
         proxies = ClientProxies.open(scenario, nodes(), addresses::get);
@@ -193,7 +193,7 @@ public final class PlugInCluster extends GuestCluster {
     /** If the load took the last connections that the store allows, Minos's own requests would report an outage. */
     private void requireRoomForClients() {
         int steadyStateProbes = scenario.allFaults().isEmpty() ? 0 : 1;
-        int readers = scenario.workloads(Workload.Readers.class).toList().size();
+        int readers = scenario.workloads(ReadersWorkload.class).toList().size();
         int own = (OWN_CLIENTS_PER_NODE + steadyStateProbes + readers) * nodes().size();
         Operation read = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
         List<Store> clients = new ArrayList<>();

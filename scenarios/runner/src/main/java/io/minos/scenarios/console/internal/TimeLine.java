@@ -1,6 +1,7 @@
 package io.minos.scenarios.console.internal;
 
 import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
@@ -13,7 +14,6 @@ import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public final class TimeLine {
     public static void print(PrintWriter out, Plan plan, int segments) {
         Scenario scenario = plan.scenario();
         String workloads = scenario.cluster().isMaelstrom() ? "Maelstrom's " + MaelstromFile.of(scenario.cluster()).test().name()
-                : scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", "));
+                : scenario.workloads().stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", "));
         String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
                 .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
         String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"

@@ -40,7 +40,7 @@ public final class PlannedPairs {
     }
 
     private void addLoad() {
-        List<RegisterWorkload> registers = scenario.definitions(RegisterWorkload.class).toList();
+        List<RegisterWorkload> registers = scenario.workloads(RegisterWorkload.class).toList();
         if (scenario.aged()) throughout.add(Condition.AGED);
         if (registers.stream().anyMatch(one -> one.valueBytes() > Condition.USUAL_VALUE_BYTES_MAX)) {
             throughout.add(Condition.LARGE_VALUES);

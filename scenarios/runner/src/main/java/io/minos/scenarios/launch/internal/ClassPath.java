@@ -2,7 +2,6 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.internal.ClassPaths;
 import java.io.File;
@@ -53,7 +52,7 @@ public final class ClassPath implements AutoCloseable {
 
     private static boolean hasUsersClasses(Scenario scenario) {
         boolean namesClass = scenario.cluster().target().split(":", 2)[0].contains(".");
-        return namesClass || Stream.concat(Stores.all().stream(), scenario.workloads().stream().map(Workload::definition))
+        return namesClass || Stream.concat(Stores.all().stream(), scenario.workloads().stream())
                 .anyMatch(part -> !part.getClass().getName().startsWith("io.minos."));
     }
 

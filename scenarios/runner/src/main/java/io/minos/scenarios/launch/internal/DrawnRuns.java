@@ -185,7 +185,7 @@ public final class DrawnRuns implements HuntRunner {
         } else {
             Stream.concat(Stream.of(subject.cluster().target()), targets.stream()).forEach(environment::program);
         }
-        return avoidKnownBugs ? subject.avoidingKnownBugs() : subject;
+        return avoidKnownBugs ? subject.avoidingKnownBugs(true) : subject;
     }
 
     /** The digest covers the builds, so that a hunt does not go on with another and count the time of the old one. */

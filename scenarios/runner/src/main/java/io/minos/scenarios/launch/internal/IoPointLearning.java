@@ -19,7 +19,6 @@ import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -35,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Learns a store's I/O points from one short run, in which faults only record the calls of one node. */
@@ -134,7 +132,7 @@ public final class IoPointLearning {
             var fault = new FaultSpec(FaultKind.IO_POINT, new Target.Named(List.of(node)),
                     Map.of("action", IoAction.RECORD.text(), "during", activity.text(),
                             "call", String.join(",", IoPointSpec.ALL_CALLS)), new Trigger.After(at), length);
-            boolean disturbs = TestCommandsWorkload.in(subject.definitions()).isPresent()
+            boolean disturbs = TestCommandsWorkload.in(subject.workloads()).isPresent()
                     && fault.includedKinds().stream().anyMatch(Plan::changesKeys);
             if (!disturbs && fault.includedKinds().stream().allMatch(kind -> offer.lacks(kind).isEmpty())) {
                 faults.add(activity == IoActivity.START ? fault.with("down", "2s") : fault);
@@ -142,8 +140,8 @@ public final class IoPointLearning {
             }
         }
         Scenario light = Catalogue.scenario("smoke");
-        return new Scenario("io-points", "records the calls of a node on its files and sockets", subject.cluster(),
-                subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO,
-                List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
+        return Scenario.plain("io-points", "records the calls of a node on its files and sockets", subject.cluster(),
+                subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO)
+                .withPromises(subject.promises()).avoidingKnownBugs(subject.avoidKnownBugs());
     }
 }

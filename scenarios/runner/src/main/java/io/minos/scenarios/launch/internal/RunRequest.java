@@ -214,7 +214,7 @@ public final class RunRequest {
     private Scenario scenario(String source, Optional<Duration> duration) {
         Scenario scenario = withConnections(withWorkloads(Catalogue.find(source, overrides(duration))));
         scenario = Upgrades.over(scenario, upgrades);
-        return avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario;
+        return avoidKnownBugs ? scenario.avoidingKnownBugs(true) : scenario;
     }
 
     private Overrides overrides(Optional<Duration> duration) {
@@ -236,7 +236,7 @@ public final class RunRequest {
         String option = environment.parameter("--workload");
         try {
             return workloads.isEmpty() ? from : from.with(workloads.stream().map(kind -> from.workloads().stream()
-                    .filter(own -> own.definition() instanceof CustomWorkload && own.kind().equals(kind)).findFirst()
+                    .filter(own -> own instanceof CustomWorkload && own.kind().equals(kind)).findFirst()
                     .orElseGet(() -> ScenarioFile.workloads(option, List.of(kind)).get(0))).toList());
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(option + ": " + e.getMessage());

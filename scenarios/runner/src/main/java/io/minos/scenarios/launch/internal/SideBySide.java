@@ -85,7 +85,7 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
         String target = scenario.cluster().target();
         if (scenario.cluster().isMaelstrom() || usesOtherHosts(scenario)
                 || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND)
-                || TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+                || TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return false;
         }
         return !target.startsWith(Programs.TARGET) ? isBuiltIn(scenario)

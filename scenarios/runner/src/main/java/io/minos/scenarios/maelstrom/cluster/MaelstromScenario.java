@@ -30,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -84,8 +83,8 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
             Duration timeout, List<FaultSpec> faults) {
         int nodes = program.names().size();
         var cluster = new Scenario.Cluster(Scenario.Cluster.MAELSTROM + program.title(), nodes, Map.of(), 1);
-        return new Scenario(program.test().name(), "", cluster, List.of(), nodes > 1 ? faults : List.of(), load, rate,
-                concurrency, timeout, Duration.ZERO, List.of(), OptionalLong.empty());
+        return Scenario.plain(program.test().name(), "", cluster, List.of(), nodes > 1 ? faults : List.of(), load, rate,
+                concurrency, timeout, Duration.ZERO);
     }
 
     /** Prepares one run, which starts nothing yet. */

@@ -7,12 +7,10 @@ import io.minos.scenarios.maelstrom.Message;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -39,7 +37,6 @@ public final class Network implements Closeable {
     private final MessageTrap trap = new MessageTrap();
     private final Set<String> pastFaults = ConcurrentHashMap.newKeySet();
     /** Those of {@link #cut}. */
-    private final List<Messages.Rule> cuts = new CopyOnWriteArrayList<>();
 
     /**
      * @param seed decides which messages are lost, late and doubled, as far as their order is the same
@@ -155,17 +152,6 @@ public final class Network implements Closeable {
         return trap;
     }
 
-    /**
-     * From now on, nothing goes these ways; all others are open.
-     *
-     * @deprecated use {@link #faults}
-     */
-    @Deprecated
-    public void cut(Collection<Way> ways) {
-        cuts.forEach(Messages.Rule::lift);
-        cuts.add(rules.apply(new Messages.Effect(1, 0, Duration.ZERO, Duration.ZERO), ways));
-    }
-
     /** Messages that nodes have sent to other nodes: those that a cut can swallow. */
     public long toOtherNodes() {
         return toOtherNodes.sum();
@@ -174,12 +160,6 @@ public final class Network implements Closeable {
     /** Messages that nodes have sent to nodes. */
     public long betweenNodes() {
         return betweenNodes.sum();
-    }
-
-    /** @deprecated counts only what {@link #cut} has dropped; use {@link Messages.Rule#hits} */
-    @Deprecated
-    public long cutOff() {
-        return cuts.stream().mapToLong(Messages.Rule::hits).sum();
     }
 
     /** How long a message can be on its way; with exponential latencies, how long most are. */

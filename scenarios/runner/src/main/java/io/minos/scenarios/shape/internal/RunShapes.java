@@ -3,14 +3,18 @@ package io.minos.scenarios.shape.internal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.evidence.ShapeEvidence;
+import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.lease.LockWorkload;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.counter.CounterWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.util.List;
@@ -36,7 +40,7 @@ public final class RunShapes {
         Shapes sent = accepted.and(scenario.shapes().map(Shapes::of).orElseGet(() ->
                 new Shapes(Shapes.ALL.kinds(), mayBeLarge ? USUAL_VALUE_BYTES : MODEST_VALUE_BYTES, USUAL_KEY_BYTES)));
         // Stores differ in whether a watch shows a value that its own transaction overwrote.
-        return scenario.workloads(Workload.Watch.class).findAny().isPresent() ? sent.without(Shape.REPEATED_KEYS) : sent;
+        return scenario.workloads(WatchWorkload.class).findAny().isPresent() ? sent.without(Shape.REPEATED_KEYS) : sent;
     }
 
     /** Small disks, slow links and the JSON gateway have limits of their own. */
@@ -49,14 +53,14 @@ public final class RunShapes {
     }
 
     static List<ShapedWorkload> workloads(Scenario scenario) {
-        return scenario.definitions().stream().filter(ShapedWorkload.class::isInstance).map(ShapedWorkload.class::cast)
+        return scenario.workloads().stream().filter(ShapedWorkload.class::isInstance).map(ShapedWorkload.class::cast)
                 .toList();
     }
 
     /** Returns the shapes with just those of {@link ScriptedGenerator} that the scenario's workloads can have. */
     static Shapes withScripts(Shapes shapes, Scenario scenario) {
-        boolean leases = scenario.workloads(Workload.Lease.class).findAny().isPresent();
-        boolean locks = scenario.workloads(Workload.Lock.class).findAny().isPresent();
+        boolean leases = scenario.workloads(LeaseWorkload.class).findAny().isPresent();
+        boolean locks = scenario.workloads(LockWorkload.class).findAny().isPresent();
         Map<Shape, Boolean> scripted = Map.of(Shape.LOCK_MOVES, locks, Shape.ENDED_LEASES, leases || locks,
                 Shape.LONG_LEASES, leases || locks, Shape.PREFIXES, leases || watchesRegisters(scenario));
         return new Shapes(Shapes.ALL.kinds().stream().filter(kind -> scripted.getOrDefault(kind, shapes.has(kind)))
@@ -64,8 +68,8 @@ public final class RunShapes {
     }
 
     static boolean watchesRegisters(Scenario scenario) {
-        return scenario.workloads(Workload.Watch.class).findAny().isPresent()
-                && scenario.workloads(Workload.Register.class).findAny().isPresent();
+        return scenario.workloads(WatchWorkload.class).findAny().isPresent()
+                && scenario.workloads(RegisterWorkload.class).findAny().isPresent();
     }
 
     /** Adds to the facts of the run which shapes it draws, and which it leaves out. */
@@ -73,8 +77,8 @@ public final class RunShapes {
         List<ShapedWorkload> workloads = workloads(scenario);
         Shapes possible = workloads.isEmpty() ? Shapes.NONE : Shapes.ALL;
         if (workloads.stream().noneMatch(ShapedWorkload::mayRepeatKeys)) possible = possible.without(Shape.REPEATED_KEYS);
-        if (scenario.workloads(Workload.Counter.class).findAny().isEmpty()) possible = possible.without(Shape.DECREMENTS);
-        if (scenario.workloads(Workload.Lease.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
+        if (scenario.workloads(CounterWorkload.class).findAny().isEmpty()) possible = possible.without(Shape.DECREMENTS);
+        if (scenario.workloads(LeaseWorkload.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
         possible = withScripts(possible, scenario);
         if (workloads.stream().noneMatch(BallastWorkload.class::isInstance)) possible = possible.without(Shape.REPEATED_VALUES);
         of(scenario, accepted).and(possible).words().forEach(word -> facts.withArray(ShapeEvidence.DRAWN).add(word));

@@ -99,9 +99,9 @@ public record ScriptedGenerator(Generator inner, List<Source> sources, List<Play
         if (RunShapes.withScripts(Shapes.NONE, scenario).and(shapes).equals(Shapes.NONE)) return inner;
         var draw = new ScriptDraw(shapes, random);
         List<Source> sources = new ArrayList<>();
-        scenario.definitions(LeaseWorkload.class).forEach(leases -> sources.add(
+        scenario.workloads(LeaseWorkload.class).forEach(leases -> sources.add(
                 new Source(leases.prefix(), PRICE, () -> draw.ofLeases(leases.prefix(), leases.ttlSeconds()))));
-        scenario.definitions(LockWorkload.class).forEach(locks -> sources.add(
+        scenario.workloads(LockWorkload.class).forEach(locks -> sources.add(
                 new Source(locks.prefix(), PRICE, () -> draw.ofLocks(locks.prefix(), locks.ttlSeconds()))));
         watched(scenario, accepted).ifPresent(prefix -> sources.add(
                 new Source(new RegisterWorkload().prefix(), PRICE_OF_WATCHED_WRITES, () -> draw.ofWatches(prefix))));

@@ -113,7 +113,7 @@ public final class AbandonedRun {
     /** Without its scenario, a history is still judged by all checks but the user's programs. */
     private static List<WorkloadDefinition> workloads(Path run) {
         try {
-            return ScenarioFile.read(run.resolve(ScenarioCopy.FILE)).definitions();
+            return ScenarioFile.read(run.resolve(ScenarioCopy.FILE)).workloads();
         } catch (ScenarioException missing) {
             return List.of();
         }

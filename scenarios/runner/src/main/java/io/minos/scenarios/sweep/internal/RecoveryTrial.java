@@ -104,7 +104,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
         deleteLogs();
         History history = Run.history(directory, Reports.history(directory));
         Judgement judgement = Run.judge(directory, history, RunLogs.in(directory),
-                new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().definitions()));
+                new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().workloads()));
         Set<String> exits = EventIndex.of(history).exits().stream()
                 .filter(exit -> exit.isUnexpected() && exit.nanos() > crashNanos)
                 .map(exit -> CrashPoints.withoutNumbers(exit.logged())).collect(Collectors.toSet());

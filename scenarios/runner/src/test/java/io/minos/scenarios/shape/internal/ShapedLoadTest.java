@@ -12,6 +12,7 @@ import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ValueEncoding;
+import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -25,7 +26,6 @@ import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,8 +141,8 @@ class ShapedLoadTest {
         // Registers retire early, so that this short load has as many keys as the default run.
         Scenario scenario = scenario(workload.replace("register", "register, operationsPerKey: 40"), Shapes.ALL.words().toString());
         var random = new SplittableRandom(1);
-        Generator generator = ShapedGenerator.around(((Workload.Operating) scenario.workloads().get(0))
-                .generator(f -> !f.equals(F.GUARDED_TXN)), scenario, accepted, random);
+        Generator generator = ShapedGenerator.around(
+                Generator.of(scenario.workloads().get(0), f -> !f.equals(F.GUARDED_TXN)), scenario, accepted, random);
         ObjectNode facts = JsonNodeFactory.instance.objectNode();
         scenario.tellJudge(facts);
         RunShapes.describe(scenario, accepted, facts);
@@ -153,7 +153,7 @@ class ShapedLoadTest {
                 Generator.Step step = generator.next(random);
                 generator = step.next().observe(step.operation(), store.perform("0", step.operation()).join());
             }
-            if (scenario.workloads().get(0) instanceof Workload.OfObjects objects) {
+            if (scenario.workloads().get(0) instanceof ObjectWorkload objects) {
                 store.perform("0", new Operation.FinalRead(objects.prefix(), false)).join();
             }
         }

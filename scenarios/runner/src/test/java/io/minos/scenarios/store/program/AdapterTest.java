@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.program;
 
+import static io.minos.client.operation.Operation.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.Operation.MicroOp;
 import io.minos.client.operation.WatchSink;
 import io.minos.scenarios.maelstrom.Message;
 import java.io.IOException;
@@ -87,9 +87,9 @@ class AdapterTest {
     void a_register_is_asked_in_the_messages_of_lin_kv() throws Exception {
         start("write) body='\"type\":\"write_ok\"' ;;", "read) body='\"type\":\"read_ok\",\"value\":\"7\"' ;;", "cas) body='\"type\":\"error\",\"code\":22' ;;");
 
-        assertThat(told(new Operation.Write("r/1", "v7"), "lin-kv")).isEqualTo(new Action.Write("r/1", "v7", null));
-        assertThat(told(new Operation.Read("r/1"), "lin-kv")).isEqualTo(new Action.Read("r/1", false, new Seen(kv("r/1", "v7"))));
-        assertThat(told(new Operation.Cas("r/1", "v8", "v9"), "lin-kv")).isEqualTo(new Action.Cas("r/1", "v8", "v9", false, null));
+        assertThat(told(request(new Action.Write("r/1", "v7", null)), "lin-kv")).isEqualTo(new Action.Write("r/1", "v7", null));
+        assertThat(told(request(new Action.Read("r/1")), "lin-kv")).isEqualTo(new Action.Read("r/1", false, new Seen(kv("r/1", "v7"))));
+        assertThat(told(request(new Action.Cas("r/1", "v8", "v9", null, null)), "lin-kv")).isEqualTo(new Action.Cas("r/1", "v8", "v9", false, null));
         assertThat(told(new Operation.FinalRead("r/", false), "lin-kv")).isEqualTo(new Action.Range("r/", false, List.of(kv("r/1", "v7")), 1));
         assertThat(Files.readAllLines(log())).startsWith(
                 "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"init\",\"node_id\":\"n1\",\"node_ids\":[\"n1\",\"n2\"],\"msg_id\":1}}",
@@ -102,8 +102,8 @@ class AdapterTest {
     void a_missing_key_is_an_answer() throws Exception {
         start("read) body='\"type\":\"error\",\"code\":20' ;;", "cas) body='\"type\":\"error\",\"code\":20' ;;");
 
-        assertThat(told(new Operation.Read("r/1"), "lin-kv")).isEqualTo(new Action.Read("r/1", false, Seen.MISSING));
-        assertThat(told(new Operation.Cas("r/1", "v8", "v9"), "lin-kv")).isEqualTo(new Action.Cas("r/1", "v8", "v9", false, Seen.MISSING));
+        assertThat(told(request(new Action.Read("r/1")), "lin-kv")).isEqualTo(new Action.Read("r/1", false, Seen.MISSING));
+        assertThat(told(request(new Action.Cas("r/1", "v8", "v9", null, null)), "lin-kv")).isEqualTo(new Action.Cas("r/1", "v8", "v9", false, Seen.MISSING));
     }
 
     @Test
@@ -111,9 +111,9 @@ class AdapterTest {
         start("txn) case $line in", "  *'[\"w\"'*) body='\"type\":\"txn_ok\",\"txn\":[[\"r\",\"t/1\",null],[\"w\",\"t/2\",3]]' ;;",
                 "  *) body='\"type\":\"txn_ok\",\"txn\":[[\"r\",\"t/2\",3.0]]' ;; esac ;;");
 
-        assertThat(told(new Operation.Txn(List.of(new MicroOp.Read("t/1"), new MicroOp.Write("t/2", "v3"))), "txn-rw-register"))
+        assertThat(told(request(new Action.Txn(List.of(new Action.Micro.Read("t/1", null), new Action.Micro.Write("t/2", "v3")))), "txn-rw-register"))
                 .isEqualTo(new Action.Txn(List.of(new Action.Micro.Read("t/1", Seen.MISSING), new Action.Micro.Write("t/2", "v3"))));
-        assertThat(told(new Operation.Read("t/2"), "txn-rw-register")).isEqualTo(new Action.Read("t/2", false, new Seen(kv("t/2", "v3"))));
+        assertThat(told(request(new Action.Read("t/2")), "txn-rw-register")).isEqualTo(new Action.Read("t/2", false, new Seen(kv("t/2", "v3"))));
         assertThat(told(new Operation.FinalRead("t/", true), "txn-rw-register")).isEqualTo(new Action.Range("t/", true, List.of(kv("t/2", "v3")), 1));
     }
 
@@ -131,7 +131,7 @@ class AdapterTest {
     void a_line_that_is_no_message_ends_the_run_with_the_last_words() throws Exception {
         start("read) echo 'could not do it' >&2; echo listening ;;");
 
-        assertThatThrownBy(() -> told(new Operation.Read("r/1"), "lin-kv")).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> told(request(new Action.Read("r/1")), "lin-kv")).isInstanceOf(HarnessFailure.class)
                 .hasMessageStartingWith("the adapter of n1 printed \"listening\", which is not a message")
                 .hasMessageEndingWith("its log " + log() + " says last: could not do it");
     }
@@ -146,7 +146,7 @@ class AdapterTest {
     void the_response_to_another_request_is_recorded_as_malformed(String response, String says) throws Exception {
         start("txn) " + response + " ;;");
 
-        assertThatThrownBy(() -> told(new Operation.Write("t/1", "v3"), "txn-rw-register"))
+        assertThatThrownBy(() -> told(request(new Action.Write("t/1", "v3", null)), "txn-rw-register"))
                 .hasMessageStartingWith("malformed-response").hasMessageContaining(says)
                 .isInstanceOfSatisfying(Unanswered.class, wrong -> assertThat(wrong.error().definite()).isFalse());
     }

@@ -11,6 +11,10 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.lease.LeaseCheck;
+import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.lease.LockWorkload;
+import io.minos.checker.internal.workload.bank.BankWorkload;
+import io.minos.checker.internal.workload.counter.CounterWorkload;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckRegistry;
@@ -20,7 +24,6 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.maelstrom.ErrorCode;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
 import java.time.Duration;
 import java.util.List;
@@ -251,11 +254,11 @@ class AdapterWorkloadsTest {
     void a_workload_names_the_operations_that_an_adapter_does_not_speak() {
         Predicate<String> supports = f -> Requests.supports(Set.of("lin-kv", "counter", "lock"), f);
 
-        assertThat(new Workload.Counter().missing(supports)).isEmpty();
-        assertThat(new Workload.Lock().missing(supports)).isEmpty();
-        assertThat(new Workload.Lease().missing(supports)).containsExactly("lease-put", "range");
-        assertThat(new Workload.Bank().missing(supports)).containsExactly("open-accounts", "transfer", "balances");
-        assertThat(new Workload.Bank().missing(F.GUARDED_TXN::equals)).isEmpty();
+        assertThat(new CounterWorkload().missing(supports)).isEmpty();
+        assertThat(new LockWorkload().missing(supports)).isEmpty();
+        assertThat(new LeaseWorkload().missing(supports)).containsExactly("lease-put", "range");
+        assertThat(new BankWorkload().missing(supports)).containsExactly("open-accounts", "transfer", "balances");
+        assertThat(new BankWorkload().missing(F.GUARDED_TXN::equals)).isEmpty();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import io.minos.checker.history.Value;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.draw.ShapedPrefix;
+import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
@@ -26,7 +27,6 @@ import io.minos.scenarios.load.FinalReads;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.shape.internal.ScriptedGenerator;
 import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
@@ -112,7 +112,7 @@ public final class InMemoryRun implements Recorder {
         guarantees.writeTo(run);
         record(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
         phase("load");
-        List<WatchedStream> watches = scenario.workloads(Workload.Watch.class).flatMap(any -> NODES.stream())
+        List<WatchedStream> watches = scenario.workloads(WatchWorkload.class).flatMap(any -> NODES.stream())
                 .flatMap(node -> Stream.concat(scenario.writtenPrefixes().stream(),
                         ScriptedGenerator.watched(scenario, accepted).map(ShapedPrefix::text).stream())
                         .map(prefix -> watch(node, prefix))).toList();

@@ -1,12 +1,15 @@
 package io.minos.scenarios.sim.search;
 
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.txn.internal.check.TxnWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.Violation;
@@ -15,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Scenarios, and a player that breaks a promise whenever a scenario has what it takes. It plays nothing. */
 final class PlantedBug implements Simulator {
@@ -54,9 +56,9 @@ final class PlantedBug implements Simulator {
             Target target = second == 9 ? new Target.Named(List.of("n5")) : new Target.Leader();
             faults.add(new FaultSpec(kind, target, Map.of(), new Trigger.After(Duration.ofSeconds(second)), Duration.ofSeconds(2)));
         }
-        var scenario = new Scenario("large", "", new Scenario.Cluster("reference", 5, Map.of("snapshot-count", "50"), 1 << 30),
-                List.of(new Workload.Register(4, 5, 120), new Workload.Set(2, 300), new Workload.Txn(2, 3, 3, 60), new Workload.Watch(4, 1, Duration.ofSeconds(4))),
-                faults, Duration.ofSeconds(60), 100, 8, Duration.ofSeconds(1), Duration.ofSeconds(5), List.of(), OptionalLong.empty());
+        var scenario = Scenario.plain("large", "", new Scenario.Cluster("reference", 5, Map.of("snapshot-count", "50"), 1 << 30),
+                List.of(new RegisterWorkload(4, 5, 120, 0, 0), new SetWorkload(2, 300), new TxnWorkload(2, 3, 3, 60), new WatchWorkload(4, 1, Duration.ofSeconds(4), false, false, 1, 0, false)),
+                faults, Duration.ofSeconds(60), 100, 8, Duration.ofSeconds(1), Duration.ofSeconds(5));
         WorldOptions quiet = WorldOptions.quiet(5);
         var net = new WorldOptions.Net(1_000, 5_000_000, WorldOptions.Net.Shape.LONG_TAIL, 0.01, 0.02, false);
         return new SimulatedScenario(scenario, RecordCopies.with(quiet, "net", net).orElseThrow(), Duration.ofSeconds(30), 3, 2, Duration.ofMillis(500), Long.MAX_VALUE);

@@ -3,10 +3,11 @@ package io.minos.scenarios.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.txn.internal.check.TxnWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shrink.ScenarioReductions;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -25,14 +26,14 @@ class ScenarioShrinkerTest {
     @Test
     void what_the_bug_does_not_need_is_left_out() {
         var bug = new PlantedBug((scenario, seed) -> kinds(scenario).contains(FaultKind.KILL) && kinds(scenario).contains(FaultKind.PAUSE)
-                && scenario.world().members() >= 3 && has(scenario, Workload.Txn.class) && scenario.world().net().duplication() > 0);
+                && scenario.world().members() >= 3 && has(scenario, TxnWorkload.class) && scenario.world().net().duplication() > 0);
 
         SimulatedScenario smallest = shrunk(bug).scenario();
 
         assertThat(smallest.scenario().faults()).extracting(FaultSpec::kind).containsExactlyInAnyOrder(FaultKind.KILL, FaultKind.PAUSE);
         assertThat(smallest.scenario().faults()).extracting(FaultSpec::duration).containsOnly(Duration.ofMillis(100));
         assertThat(smallest.world().members()).isEqualTo(3).isEqualTo(smallest.scenario().cluster().nodes());
-        assertThat(smallest.scenario().workloads()).singleElement().isInstanceOf(Workload.Txn.class);
+        assertThat(smallest.scenario().workloads()).singleElement().isInstanceOf(TxnWorkload.class);
         assertThat(smallest.scenario().concurrency()).isEqualTo(1);
         assertThat(smallest.scenario().cluster().flags()).isEmpty();
         assertThat(smallest.leases()).isZero();
@@ -138,7 +139,7 @@ class ScenarioShrinkerTest {
         return scenario.scenario().faults().stream().map(FaultSpec::kind).toList();
     }
 
-    private static boolean has(SimulatedScenario scenario, Class<? extends Workload> kind) {
+    private static boolean has(SimulatedScenario scenario, Class<? extends WorkloadDefinition> kind) {
         return scenario.scenario().workloads().stream().anyMatch(kind::isInstance);
     }
 

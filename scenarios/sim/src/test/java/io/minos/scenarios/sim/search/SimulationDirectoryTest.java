@@ -3,15 +3,18 @@ package io.minos.scenarios.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.WorldOptions;
 import io.minos.reports.Reports;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -24,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,9 +103,9 @@ class SimulationDirectoryTest {
     }
 
     private static SimulatedScenario small() {
-        List<Workload> workloads = List.of(new Workload.Register(3, 5, 40), new Workload.Set(1, 50), new Workload.Watch(2, 1, Duration.ofSeconds(2)));
-        Scenario scenario = new Scenario("small", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads, List.of(), Duration.ofSeconds(4), 100, 6,
-                Duration.ofSeconds(2), Duration.ZERO, List.of(), OptionalLong.empty());
+        List<WorkloadDefinition> workloads = List.of(new RegisterWorkload(3, 5, 40, 0, 0), new SetWorkload(1, 50), new WatchWorkload(2, 1, Duration.ofSeconds(2), false, false, 1, 0, false));
+        Scenario scenario = Scenario.plain("small", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads, List.of(), Duration.ofSeconds(4), 100, 6,
+                Duration.ofSeconds(2), Duration.ZERO);
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, SimulatedScenario.WITHOUT_END);
     }
 

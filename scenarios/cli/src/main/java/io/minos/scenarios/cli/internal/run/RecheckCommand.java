@@ -88,7 +88,7 @@ public final class RecheckCommand extends StoreCommand {
         if (!isLong && !Files.isRegularFile(Reports.history(directory))) {
             throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);
         }
-        List<WorkloadDefinition> workloads = scenario == null ? List.of() : ScenarioFile.read(scenario).definitions();
+        List<WorkloadDefinition> workloads = scenario == null ? List.of() : ScenarioFile.read(scenario).workloads();
         try {
             if (!isLong) {
                 // An UNKNOWN for lack of a model must not replace the run's verdict.

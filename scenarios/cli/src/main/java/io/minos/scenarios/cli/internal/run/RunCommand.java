@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.run;
 
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.cli.internal.AttachOptions;
 import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
@@ -25,7 +26,6 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
-import io.minos.scenarios.scenario.Workload;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ public final class RunCommand extends StoreCommand {
     static final class WorkloadKinds implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return ScenarioFile.workloads().stream().map(Workload::kind).iterator();
+            return ScenarioFile.workloads().stream().map(WorkloadDefinition::kind).iterator();
         }
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.reports.internal.Resources;
 import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.ContainerStart;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
@@ -130,7 +130,6 @@ public final class InitCommand extends Subcommand {
         return 0;
     }
 
-    @SuppressWarnings("deprecation") // The starter is deprecated for users, and not for Minos.
     private int forCompose(Path file) {
         if (!Files.isRegularFile(file) || language == Language.MAVEN) {
             throw new ScenarioException(language == Language.MAVEN ? "--compose writes an adapter in python, go or java"
@@ -142,7 +141,7 @@ public final class InitCommand extends Subcommand {
         try (var progress = ProgressLine.of(readsOnly ? "reading " + file
                 : "getting the images, and starting a private copy to see what listens", terminal())) {
             found = ComposeStarter.of(file, DatabaseImages::clientLines,
-                    readsOnly ? Optional.empty() : Optional.of(ManagedCluster.trialStarter()));
+                    readsOnly ? Optional.empty() : Optional.of(ContainerStart::withoutRun));
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }

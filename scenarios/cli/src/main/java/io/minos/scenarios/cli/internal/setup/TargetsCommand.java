@@ -1,11 +1,11 @@
 package io.minos.scenarios.cli.internal.setup;
 
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
@@ -79,10 +79,10 @@ public final class TargetsCommand extends StoreCommand {
     }
 
     private static void addWorkloads(TextTable table, Predicate<String> answers) {
-        List<Workload> answered = ScenarioFile.workloads().stream()
+        List<WorkloadDefinition> answered = ScenarioFile.workloads().stream()
                 .filter(workload -> workload.missing(answers).isEmpty()).toList();
         if (!answered.isEmpty()) {
-            table.addRowValues("", "workloads: " + answered.stream().map(Workload::kind).collect(Collectors.joining(", ")));
+            table.addRowValues("", "workloads: " + answered.stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", ")));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.facts.Padding;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -16,7 +17,6 @@ import io.minos.scenarios.runner.internal.recovery.ProbeClient;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
         this.recorder = recorder;
         this.system = system;
         this.probes = probes;
-        registers = scenario.workloads(Workload.Register.class).map(Workload.Register::prefix).toList();
+        registers = scenario.workloads(RegisterWorkload.class).map(RegisterWorkload::prefix).toList();
     }
 
     public void acknowledged(Action request) {

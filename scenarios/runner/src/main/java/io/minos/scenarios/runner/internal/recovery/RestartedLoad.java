@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.workload.bank.BankWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.Operation;
@@ -11,7 +12,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.runner.LoadDriver;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class RestartedLoad implements LoadDriver {
                 .anyMatch(action -> action instanceof Action.Write write && write.key().equals(AFTER_RECOVERY));
         finals = new FinalState(system, recovery, prefixesAfter(earlier, scenario, system), scenario)
                 .settlingFor(settle);
-        for (WorkloadDefinition workload : scenario.definitions()) {
+        for (WorkloadDefinition workload : scenario.workloads()) {
             if (workload instanceof CustomWorkload custom) ofOwnWorkloads.add(new FinalOperations(custom));
         }
         alsoReadBack(earlier);
@@ -57,7 +57,7 @@ public final class RestartedLoad implements LoadDriver {
     private static List<String> prefixesAfter(List<Action> earlier, Scenario scenario, SystemUnderTest system) {
         List<String> prefixes = new ArrayList<>(scenario.writtenPrefixes());
         if (!system.answers(F.GUARDED_TXN)) {
-            scenario.workloads(Workload.Bank.class).forEach(bank -> prefixes.remove(bank.prefix()));
+            scenario.workloads(BankWorkload.class).forEach(bank -> prefixes.remove(bank.prefix()));
             earlier.stream().filter(ObjectAction.OpenAccounts.class::isInstance).map(Action::firstKey)
                     .map(account -> account.substring(0, account.lastIndexOf('/') + 1)).distinct()
                     .forEach(prefixes::add);

@@ -1,4 +1,4 @@
-package io.minos.nemesis.fault;
+package io.minos.nemesis.testkit;
 
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.DataFiles;
@@ -10,6 +10,11 @@ import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.cluster.WallClocks;
 import io.minos.nemesis.cluster.WriteProbe;
 import io.minos.nemesis.disk.StoppedFiles;
+import io.minos.nemesis.fault.BackupRestorer;
+import io.minos.nemesis.fault.Contents;
+import io.minos.nemesis.fault.Membership;
+import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.Network;
@@ -18,13 +23,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Everything that faults may need of a cluster, in one interface.
- *
- * @deprecated Provide only what the cluster has, as {@link Capabilities}.
- */
-@Deprecated
-public interface ClusterControl
+/** A fake cluster that has most capabilities in one object. */
+public interface WholeCluster
         extends Nodes, Processes, LeaderQuery, WallClocks, LogFiles, DataFiles, WriteProbe, BackupRestorer {
 
     /** Returns this cluster as capabilities, without a network and disks. */

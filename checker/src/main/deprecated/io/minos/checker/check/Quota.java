@@ -1,9 +1,0 @@
-package io.minos.checker.check;
-
-/** @deprecated get the check by its name from {@link io.minos.checker.registry.CheckRegistry#named} */
-@Deprecated
-public final class Quota extends ForwardingCheck {
-    public Quota() {
-        super(new io.minos.checker.internal.etcd.admin.Quota());
-    }
-}
