@@ -2,11 +2,8 @@ package io.minos.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.minos.etcd.api.AlarmMember;
 import io.minos.etcd.api.AlarmRequest;
 import io.minos.etcd.api.AlarmResponse;
-import io.minos.etcd.api.CompactionRequest;
-import io.minos.etcd.api.CompactionResponse;
 import io.minos.etcd.api.DefragmentRequest;
 import io.minos.etcd.api.DefragmentResponse;
 import io.minos.etcd.api.LeaseGrantRequest;
@@ -96,10 +93,6 @@ public final class EtcdClient implements Endpoint {
                 grpc == null ? null : grpc.withToken(token), owner);
     }
 
-    public String endpoint() {
-        return endpoint;
-    }
-
     /** The future completes on a thread of the transport: do not block there. */
     @Override
     public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
@@ -168,10 +161,6 @@ public final class EtcdClient implements Endpoint {
         return await(Rpc.RANGE, RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
     }
 
-    public Outcome<CompactionResponse> compact(long revision) {
-        return await(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(revision).build());
-    }
-
     public Outcome<LeaseGrantResponse> leaseGrant(Duration ttl) {
         return await(Rpc.LEASE_GRANT, LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build());
     }
@@ -223,12 +212,6 @@ public final class EtcdClient implements Endpoint {
 
     public Outcome<AlarmResponse> alarms() {
         return await(Rpc.ALARM, AlarmRequest.getDefaultInstance());
-    }
-
-    public Outcome<AlarmResponse> disarm(AlarmMember alarm) {
-        var request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                .setMemberID(alarm.getMemberID()).setAlarm(alarm.getAlarm()).build();
-        return await(Rpc.ALARM, request);
     }
 
     public Outcome<DefragmentResponse> defragment() {

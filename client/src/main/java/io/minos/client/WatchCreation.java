@@ -20,11 +20,6 @@ public final class WatchCreation implements WatchListener {
 
     private WatchCreation() {}
 
-    /** Returns the first response, or the reason for which the member cancelled the watch as an error. */
-    public static CompletableFuture<Outcome<WatchResponse>> attempt(Endpoint endpoint, WatchCreateRequest request) {
-        return attempt(endpoint, request, false);
-    }
-
     /** With {@code repeats}, a refused request is sent again on its stream, which must answer that too. */
     public static CompletableFuture<Outcome<WatchResponse>> attempt(Endpoint endpoint, WatchCreateRequest request,
             boolean repeats) {

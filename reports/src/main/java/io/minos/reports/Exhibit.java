@@ -96,9 +96,4 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
         List<Exhibit> exhibits = ofAllFindings(judgement);
         return Stream.concat(leading(exhibits, Triage.of(judgement).all()).stream(), exhibits.stream()).findFirst();
     }
-
-    boolean shows(RunFinding finding) {
-        return finding.symptoms().stream().anyMatch(sign -> sign.fingerprint().equals(fingerprint.toString())
-                && sign.summary().equals(anomaly.summary()));
-    }
 }

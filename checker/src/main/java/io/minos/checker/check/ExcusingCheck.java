@@ -66,11 +66,6 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         return check.modelsLosses();
     }
 
-    /** Returns whether a fault of this kind excuses violations of the check. */
-    public boolean isExcusedBy(String faultKind, Guarantees guarantees) {
-        return !guarantees.covers(faultKind) || (violatedByLoss && guarantees.allowsLossUnder(faultKind));
-    }
-
     @Override
     public CheckResult check(History history, Budget budget) {
         CheckResult whole = check.check(history, budget.share(2));

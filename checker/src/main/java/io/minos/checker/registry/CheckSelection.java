@@ -81,17 +81,6 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         return skipped;
     }
 
-    /**
-     * Returns why nothing would judge what a workload is for, so that it must not count towards a pass.
-     *
-     * @param notJudged as in {@link Prospect}
-     * @param supported whether the store supports the operations of a name
-     */
-    public static Optional<String> whyUnjudged(String workload, Guarantees guarantees, Collection<String> notJudged,
-            Predicate<String> supported) {
-        return WorkloadRegistry.named(workload).flatMap(known -> known.whyUnjudged(guarantees, notJudged, supported));
-    }
-
     private static boolean lacksRevisions(String check, Collection<String> notJudged) {
         return OF_REVISIONS.contains(check) && notJudged.containsAll(OF_REVISIONS);
     }

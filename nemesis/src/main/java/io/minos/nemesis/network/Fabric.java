@@ -214,10 +214,6 @@ public final class Fabric implements Network, AutoCloseable {
         }).address());
     }
 
-    public List<String> nodes() {
-        return List.copyOf(nodes.keySet());
-    }
-
     /** What the node advertises to its peers; the same for every member, so that {@code --initial-cluster} is. */
     public InetSocketAddress advertisedPeer(String node) {
         return advertisedPeers(node).get(0);

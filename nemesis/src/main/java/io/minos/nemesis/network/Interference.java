@@ -21,10 +21,6 @@ public final class Interference implements Disturbance {
         this.lanes = List.copyOf(lanes);
     }
 
-    public List<Way> ways() {
-        return ways;
-    }
-
     @Override
     public void blackhole() throws IOException {
         toxics.changeAll(lanes, lane -> toxics.blackhole(lane, toxic(lane)));

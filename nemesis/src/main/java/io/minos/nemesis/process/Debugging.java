@@ -10,12 +10,7 @@ public final class Debugging {
 
     private Debugging() {}
 
-    /** What is missing for it on this machine, and what to do; empty: nothing. */
-    public static Optional<String> missing() {
-        return HostNeed.missingHere(Debugging::missing);
-    }
-
-    /** The same for a host. */
+    /** Returns what a host lacks for it, and what to do; nothing if it lacks nothing. */
     public static Optional<String> missing(Host host) throws IOException {
         return host.run(TRIAL).isEmpty() ? Optional.empty() : Optional.of("needs the right to debug processes: root,"
                 + " SYS_PTRACE in a container, or sudo sysctl kernel.yama.ptrace_scope=0");

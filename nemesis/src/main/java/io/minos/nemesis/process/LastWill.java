@@ -13,7 +13,6 @@ public final class LastWill {
     private static final String WAIT = ShellScripts.read(LastWill.class, "last-will.sh");
     private static final String IN_ITS_SESSION = "command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
 
-    private final String line;
     private final Process executor;
 
     /**
@@ -24,13 +23,8 @@ public final class LastWill {
      */
     public LastWill(String line, Path output, Duration within) throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
-        this.line = line;
         executor = new ProcessBuilder(DefaultSignals.around("sh", "-c", IN_ITS_SESSION, "sh", "sh", "-c", WAIT, "minos", line, Long.toString(within.toSeconds() + 1)))
                 .redirectErrorStream(true).redirectOutput(Artifacts.outputTo(output)).start();
-    }
-
-    public String line() {
-        return line;
     }
 
     /** The deed is over. */

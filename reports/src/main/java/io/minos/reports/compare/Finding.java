@@ -4,9 +4,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.runs.RecordedRun;
-import io.minos.reports.runs.Violation;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A bug that one side shows, or both.
@@ -48,14 +46,6 @@ public record Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<Recor
     public Finding {
         inA = List.copyOf(inA);
         inB = List.copyOf(inB);
-    }
-
-    /** Creates a finding that consists of one fingerprint. */
-    public Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<RecordedRun> inB) {
-        this(fingerprint, inA, inB, RunFinding.ofFingerprint("", fingerprint, Stream.concat(inB.stream(), inA.stream())
-                .flatMap(run -> Violation.of(run.judgement()).stream())
-                .filter(violation -> violation.fingerprint().equals(fingerprint)).map(Violation::summary).findFirst()
-                .orElse("")));
     }
 
     News news(List<Pair> pairs) {

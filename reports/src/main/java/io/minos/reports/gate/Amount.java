@@ -4,8 +4,6 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -56,9 +54,5 @@ public enum Amount {
 
     public long in(Judgement judgement) {
         return count.applyAsLong(judgement);
-    }
-
-    public static List<String> texts() {
-        return Arrays.stream(values()).map(Amount::text).toList();
     }
 }

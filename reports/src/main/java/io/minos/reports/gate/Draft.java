@@ -14,7 +14,6 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
-import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.runs.Violation;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -61,10 +60,6 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
     private static final RunLimits ANY_LENGTH =
             new RunLimits(Optional.empty(), Map.of(RunLimits.EVERY_SCENARIO, Duration.ZERO));
-
-    public static Draft of(RecordedRuns runs) {
-        return of(new Evidence(runs, List.of(), List.of(), Map.of()), List.of());
-    }
 
     /** @param picks the builds to draft from; without any, the one that was tested last of each release line */
     public static Draft of(Evidence evidence, List<CandidatePattern> picks) {

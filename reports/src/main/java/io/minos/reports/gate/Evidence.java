@@ -27,10 +27,5 @@ public record Evidence(RecordedRuns runs, List<CampaignPlan> campaigns, List<Rec
         public BuiltInScenario {
             faultKinds = Set.copyOf(faultKinds);
         }
-
-        /** Creates a scenario whose duration is not known. */
-        public BuiltInScenario(String sha256, Set<String> faultKinds) {
-            this(sha256, faultKinds, Duration.ZERO);
-        }
     }
 }

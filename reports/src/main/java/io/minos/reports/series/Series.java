@@ -61,10 +61,6 @@ public record Series(
         public Kind {
             perBucket = List.copyOf(perBucket);
         }
-
-        public long operations() {
-            return ok + fail + info;
-        }
     }
 
     public record Phase(String name, long fromNanos, long toNanos) {}

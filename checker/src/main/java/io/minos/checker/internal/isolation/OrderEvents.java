@@ -256,10 +256,6 @@ final class OrderEvents {
         return priorities;
     }
 
-    int size() {
-        return kinds.size();
-    }
-
     Kind kind(int event) {
         return KINDS[kinds.get(event)];
     }

@@ -109,15 +109,6 @@ public final class ServiceSummary {
                 && degraded(Tally.of(curves, curves.before())) != null;
     }
 
-    public boolean hasSuccess() {
-        return curves.hasSuccess();
-    }
-
-    /** Returns the times between two successes of any kind. */
-    public List<Span> spans() {
-        return curves.all().outages().stream().map(Span::of).toList();
-    }
-
     /** Returns the longest outage of each measure that the fault labels. */
     public Map<Measure, Span> outagesOf(FaultRecord fault) {
         return byFault.getOrDefault(fault.id(), Map.of());

@@ -36,11 +36,6 @@ final class Sweep {
         this.at = new int[columns.size];
     }
 
-    /** @return whether it got to the end */
-    boolean run() {
-        return run(() -> false);
-    }
-
     /**
      * @param goesOn asked wherever something does not fit, with the fields of this sweep saying what; true passes over it
      * @return whether it got to the end

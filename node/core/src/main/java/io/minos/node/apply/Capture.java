@@ -57,10 +57,6 @@ public final class Capture {
         return appliedIndex;
     }
 
-    public long appliedTerm() {
-        return appliedTerm;
-    }
-
     public View view() {
         return view;
     }

@@ -97,11 +97,7 @@ public sealed interface Event {
     /** This member is about to stop: another should lead. */
     record StepAside() implements Event {}
 
-    record WatchOpened(long stream, Claim claim) implements OfWatch, Claimed {
-        public WatchOpened(long stream) {
-            this(stream, Claim.NOBODY);
-        }
-    }
+    record WatchOpened(long stream, Claim claim) implements OfWatch, Claimed {}
 
     record WatchRequested(long stream, WatchRequest request) implements OfWatch {}
 

@@ -36,14 +36,6 @@ public record ReplicaConfig(
     public static final long WATCH_PROGRESS_NANOS = 10 * 60 * 1_000_000_000L;
     public static final long TOKEN_TTL_NANOS = 5 * 60 * 1_000_000_000L;
 
-    /** With etcd's defaults, and all the memory it wants: changes of members that could cost the cluster its quorum are refused. */
-    public ReplicaConfig(long clusterId, long memberId, RaftConfig raft, long tickNanos, long electionTimeoutNanos,
-            long requestTimeoutNanos, long quotaBytes, long snapshotCount, long snapshotBytes, int catchUpEntries, int watchFragmentBytes,
-            AutoCompaction autoCompaction) {
-        this(clusterId, memberId, raft, tickNanos, electionTimeoutNanos, requestTimeoutNanos, quotaBytes, Long.MAX_VALUE, snapshotCount,
-                snapshotBytes, catchUpEntries, watchFragmentBytes, WATCH_PROGRESS_NANOS, autoCompaction, TOKEN_TTL_NANOS, true);
-    }
-
     /** etcd's {@code --auto-compaction-mode} and {@code -retention}. {@code retention} 0: off; revisions or nanoseconds. */
     public record AutoCompaction(Mode mode, long retention) {
         public enum Mode { PERIODIC, REVISION }

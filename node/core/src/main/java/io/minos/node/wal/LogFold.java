@@ -4,7 +4,6 @@ import io.minos.node.raft.Entry;
 import io.minos.node.raft.HardState;
 import io.minos.node.raft.SnapshotMark;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,11 +64,6 @@ public final class LogFold {
 
     public LogEnd end() {
         return end;
-    }
-
-    /** The entries seen that still count, in order. */
-    List<Entry> entries() {
-        return Collections.unmodifiableList(entries);
     }
 
     /**

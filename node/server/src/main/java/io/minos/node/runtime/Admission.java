@@ -48,8 +48,4 @@ final class Admission {
         calls.decrementAndGet();
         commandBytes.addAndGet(-bytes);
     }
-
-    int calls() {
-        return calls.get();
-    }
 }

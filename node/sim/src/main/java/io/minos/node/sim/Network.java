@@ -107,10 +107,6 @@ public final class Network {
         way(link).unclog();
     }
 
-    public boolean isClogged(Link link) {
-        return way(link).isClogged();
-    }
-
     public Traffic traffic(Link link) {
         return way(link).traffic();
     }

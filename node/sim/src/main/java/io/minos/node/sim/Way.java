@@ -73,10 +73,6 @@ final class Way {
         }
     }
 
-    boolean isClogged() {
-        return clogs > 0;
-    }
-
     Network.Traffic traffic() {
         return new Network.Traffic(swallowed, lost, duplicated, delayed, held);
     }

@@ -11,7 +11,6 @@ import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What a list says of a run: at most a few kilobytes, where its judgement may have megabytes.
@@ -27,13 +26,6 @@ public record JudgedRun(String path, Instant began, Subject subject, Verdict ver
         Triage triage, String sha256) implements Shelved {
     public JudgedRun {
         fingerprints = List.copyOf(fingerprints);
-    }
-
-    /** Creates a run whose findings and build are not known. */
-    public JudgedRun(String path, Instant began, Subject subject, Verdict verdict, String sentence, long operations,
-            List<String> fingerprints, Figures figures, String identity) {
-        this(path, began, subject, verdict, sentence, operations, fingerprints, figures, identity,
-                Triage.of(Map.of(), Baseline.NONE), "");
     }
 
     static JudgedRun of(String path, Instant judged, RecordedRun run) {

@@ -65,15 +65,6 @@ public final class Doctor {
     }
 
     /**
-     * Returns whether everything worked. No process is left afterwards.
-     *
-     * @param directory gets the logs, and the history of what was tried
-     */
-    public boolean examine(Path directory) throws IOException, InterruptedException {
-        return examine(directory, false).orElseThrow();
-    }
-
-    /**
      * Does the same, but returns nothing if no cluster forms through the proxies and namespaces can be tried instead.
      * Then nothing has been reported as a failure of the start.
      */

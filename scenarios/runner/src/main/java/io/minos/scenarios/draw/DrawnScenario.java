@@ -10,7 +10,4 @@ import java.util.Optional;
  * @param profile the name of the kind of run; empty if the scenario was not drawn from a profile
  */
 public record DrawnScenario(String text, Scenario scenario, Optional<String> profile) {
-    public DrawnScenario(String text, Scenario scenario) {
-        this(text, scenario, Optional.empty());
-    }
 }

@@ -149,11 +149,6 @@ public final class ScenarioDraw {
         return Dice.of(card.visit(), card.choice().text() + " nodes").pick(sizes.get(card.choice()));
     }
 
-    /** Returns the first run of a hunt, which also injects these faults, one after the other. */
-    public Scenario first(List<FaultSpec> recording) {
-        return first(recording, false);
-    }
-
     /** @param storms whether a storm follows the faults that measure the store */
     public Scenario first(List<FaultSpec> recording, boolean storms) {
         Setup setup = widest(subject.scenario().cluster().nodes());

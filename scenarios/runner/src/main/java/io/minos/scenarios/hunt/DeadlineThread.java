@@ -62,10 +62,6 @@ final class DeadlineThread<T> {
         thread.interrupt();
     }
 
-    void join(Duration grace) throws InterruptedException {
-        thread.join(grace.toMillis());
-    }
-
     private void stop(Duration grace) throws InterruptedException {
         stopAll(List.of(this), grace);
     }

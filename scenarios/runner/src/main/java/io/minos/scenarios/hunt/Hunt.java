@@ -148,14 +148,9 @@ public final class Hunt implements AutoCloseable {
      * Opens a new hunt, or the one that stopped in this directory.
      *
      * @param seed the first seed; if it is empty, the directory's own or else one from {@code freshSeed}
+     * @param baseline also applies to the runs that have ended already
      * @param console takes lines that may hold a store's text
      */
-    public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
-            HuntRunner runner, HuntLimits limits, Consumer<String> console) throws IOException {
-        return open(directory, subject, shard, seed, freshSeed, runner, limits, Baseline.NONE, console);
-    }
-
-    /** Does the same with a baseline, which also applies to the runs that have ended already. */
     public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
             HuntRunner runner, HuntLimits limits, Baseline baseline, Consumer<String> console) throws IOException {
         CampaignState planned = CampaignState.ofHunt(subject.sha256(), shard);

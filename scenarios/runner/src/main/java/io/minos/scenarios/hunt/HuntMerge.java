@@ -49,10 +49,6 @@ public final class HuntMerge {
                 .forEach(file -> HuntJson.read(file, RunFeatures.class));
     }
 
-    public static HuntResult complete(Path out, CampaignState joined, List<Path> directories) throws IOException {
-        return complete(out, joined, directories, Baseline.NONE);
-    }
-
     /** @param baseline applies to all runs, whichever baseline their own hunts had */
     public static HuntResult complete(Path out, CampaignState joined, List<Path> directories, Baseline baseline)
             throws IOException {

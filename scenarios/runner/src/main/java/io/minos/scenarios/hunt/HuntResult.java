@@ -11,11 +11,6 @@ import java.util.List;
  * @param headline the one of those lines that has the verdict
  */
 public record HuntResult(int exitCode, List<String> lines, boolean violated, String headline) {
-    /** Creates the result of a hunt without a baseline. */
-    public HuntResult(int exitCode, List<String> lines) {
-        this(exitCode, lines, exitCode == Ending.INVALID.exitCode(), "");
-    }
-
     static HuntResult of(HuntLead lead, String whyOver) {
         HuntState hunt = lead.hunt();
         return new HuntResult(hunt.campaign().outcome().exitCode(), HuntText.closing(lead, whyOver),

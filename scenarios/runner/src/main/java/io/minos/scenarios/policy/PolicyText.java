@@ -22,10 +22,6 @@ public final class PolicyText {
         written = PolicyForm.SECTION.write(policy, false);
     }
 
-    public static String of(Draft draft) {
-        return of(draft, Baseline.NONE);
-    }
-
     /** Suggests waivers only for what the baseline does not accept. */
     public static String of(Draft draft, Baseline baseline) {
         var yaml = new PolicyText(draft.policy());

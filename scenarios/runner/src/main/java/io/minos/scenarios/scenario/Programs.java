@@ -92,46 +92,6 @@ public record Programs(String name, Path directory, Template start, Template ada
         accepts = List.copyOf(accepts);
         traits = Set.copyOf(traits);
     }
-
-    /** Creates a store of equal servers that declares no shapes. */
-    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
-            Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding) {
-        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
-                noStackTraces, profile, commands, startsBeforeAdding, List.of(), Set.of());
-    }
-
-    /** Creates a store without roles and operator actions. */
-    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
-            Optional<Path> profile) {
-        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
-                noStackTraces, profile, Map.of(), false);
-    }
-    /** Creates a store without a profile. */
-    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces) {
-        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
-                noStackTraces, Optional.empty());
-    }
-
-    /** Creates a store that may log stack traces. */
-    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly) {
-        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly, false);
-    }
-
-    /** Creates a store with one port for its peers, and without files, a setup or a version. */
-    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-            Optional<Template> leader, Set<String> speaks) {
-        this(name, directory, start, adapter, ready, leader, speaks, NodeLayout.DEFAULT, Optional.empty(),
-                Optional.empty(), ProgramKeys.USUAL_TIMEOUTS, false);
-    }
-
     /** Returns the time limit of the command {@code setup}, {@code ready}, {@code leader} or {@code version}. */
     public Duration timeout(String command) {
         return Objects.requireNonNull(timeouts.get(command), command);
@@ -347,11 +307,6 @@ public record Programs(String name, Path directory, Template start, Template ada
                     + ", since Minos reads and writes keys to see whether a node serves");
         }
         return speaks;
-    }
-
-    /** The command, as it is run in the right directory. */
-    public List<String> command(Template template, Map<String, String> values) {
-        return commandOf(template, Template.asWords(values));
     }
 
     /** Returns the command as it is run in the right directory, with values that may be several words. */

@@ -27,15 +27,6 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
     private static final int ALL_SHAPES = 16;
     private static final double SHORT_LOAD_SECONDS = 20;
 
-    public ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings,
-            int stormKinds) {
-        this(faults, loadMillis, nodes, workloads, clients, settings, stormKinds, 1);
-    }
-
-    public ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings) {
-        this(faults, loadMillis, nodes, workloads, clients, settings, 0);
-    }
-
     public static ScenarioSize of(Scenario scenario) {
         return new ScenarioSize(scenario.faults().stream().filter(fault -> !fault.isOfStorm())
                 .mapToLong(fault -> injections(fault, scenario)).sum()

@@ -25,13 +25,6 @@ import java.util.stream.Collectors;
 public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, ScenarioSize after, boolean repeated,
         boolean finished, RepeatRate repeatRate, int runs, Optional<KnownBug> knownBug, Optional<String> failure,
         Path directory, Path failingRun, List<String> cause) {
-    public ShrinkResult(Fingerprint fingerprint, ScenarioSize before, ScenarioSize after, boolean repeated,
-            boolean finished, RepeatRate repeatRate, int runs, Optional<KnownBug> knownBug, Optional<String> failure,
-            Path directory, Path failingRun) {
-        this(fingerprint, before, after, repeated, finished, repeatRate, runs, knownBug, failure, directory, failingRun,
-                List.of());
-    }
-
     /** The name of the file that has the result as data. */
     public static final String FILE = "shrink.json";
 

@@ -26,11 +26,6 @@ public record Suite(String name, List<SuiteRun> runs, Map<String, RepeatRate> re
         repeatRates = Map.copyOf(repeatRates);
     }
 
-    /** Creates a suite without measured regressions. */
-    public Suite(String name, List<SuiteRun> runs) {
-        this(name, runs, Map.of());
-    }
-
     /** The same for suites that run the same, whatever their files are called: SHA-256 of all scenarios with their targets and seeds. */
     String identity() {
         return Sha256.ofText(runs.stream()

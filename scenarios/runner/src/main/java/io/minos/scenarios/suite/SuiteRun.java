@@ -14,16 +14,6 @@ import java.util.Map;
  */
 public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set,
         int retries) {
-    /** Creates a run that is not repeated. */
-    public SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set) {
-        this(name, source, scenario, seed, set, 0);
-    }
-
-    /** Creates a run whose parameters have their defaults. */
-    public SuiteRun(String name, String source, Scenario scenario, long seed) {
-        this(name, source, scenario, seed, Map.of());
-    }
-
     public String target() {
         return scenario.cluster().target();
     }

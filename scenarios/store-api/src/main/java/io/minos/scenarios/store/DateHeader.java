@@ -16,11 +16,6 @@ public final class DateHeader {
 
     private DateHeader() {}
 
-    /** Since 1970; empty: there is no answer, or none over HTTP. About a second at most. */
-    public static OptionalLong seconds(InetSocketAddress server) {
-        return seconds(server, Optional.empty());
-    }
-
     /** @param tls for a server that speaks HTTPS */
     public static OptionalLong seconds(InetSocketAddress server, Optional<SSLContext> tls) {
         try {

@@ -48,11 +48,6 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     private final OpenStreams streams;
     private final List<String> corsOrigins;
 
-    /** @param v2 if the v2 API is enabled */
-    public Gateway(Backend backend, Optional<V2Routes> v2, Limits limits, Executor executor, OpenStreams streams) {
-        this(backend, v2, limits, executor, streams, List.of());
-    }
-
     /** @param corsOrigins the allowed origins; an empty list allows all */
     public Gateway(Backend backend, Optional<V2Routes> v2, Limits limits, Executor executor, OpenStreams streams,
             List<String> corsOrigins) {

@@ -139,12 +139,6 @@ public final class Services {
         add(ElectionGrpc.getObserveMethod(), (backend, answering) -> ServerCalls.asyncServerStreamingCall((request, out) -> ObserveSession.open(new Elections(backend), request, out)));
     }
 
-    /** The unary ones, by what follows {@code /v3/} in their paths. */
-    public Map<String, Unary<?, ?>> ofGateway() {
-        defineAll();
-        return ofGateway;
-    }
-
     /** Returns the unary method with this path after {@code /v3/}. */
     public Optional<Unary<?, ?>> ofGateway(String path) {
         return find(ofGateway, path);

@@ -243,10 +243,6 @@ public final class ComposeProject implements Closeable {
         return disks;
     }
 
-    public String name() {
-        return name;
-    }
-
     public ContainerEngine engine() {
         return stack.engine;
     }

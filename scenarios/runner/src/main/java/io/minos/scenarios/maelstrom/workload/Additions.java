@@ -18,11 +18,6 @@ record Additions(int least, AtomicBoolean begun) implements Workload {
         this(least, new AtomicBoolean());
     }
 
-    @Override
-    public String model() {
-        return "pn-counter";
-    }
-
     /** The first request is an addition, so that the shortest run has one. */
     @Override
     public Talk talk(SplittableRandom random) {

@@ -13,11 +13,6 @@ final class Answers {
     /** {@code unique-ids}. */
     record Ids() implements Workload {
         @Override
-        public String model() {
-            return "unique-ids";
-        }
-
-        @Override
         public Talk talk(SplittableRandom random) {
             return () -> request(Workload.body("generate"));
         }
@@ -30,11 +25,6 @@ final class Answers {
 
     /** {@code echo}. */
     record Echoes(AtomicInteger said) implements Workload {
-        @Override
-        public String model() {
-            return "echo";
-        }
-
         @Override
         public Talk talk(SplittableRandom random) {
             return () -> request(Workload.body("echo").put("echo", "please echo " + said.getAndIncrement()));

@@ -23,11 +23,6 @@ record Elements(String adds, String element, String elements, Optional<Topology>
         return new Elements("broadcast", "message", "messages", Optional.of(topology), new AtomicInteger());
     }
 
-    @Override
-    public String model() {
-        return "g-set";
-    }
-
     /** The first request adds an element, so that the shortest run has one. */
     @Override
     public Talk talk(SplittableRandom random) {

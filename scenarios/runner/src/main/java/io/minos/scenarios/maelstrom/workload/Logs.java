@@ -29,11 +29,6 @@ final class Logs implements Workload {
     }
 
     @Override
-    public String model() {
-        return "kafka";
-    }
-
-    @Override
     public Talk talk(SplittableRandom random) {
         return new Reader(random);
     }

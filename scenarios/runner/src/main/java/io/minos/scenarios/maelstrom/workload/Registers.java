@@ -24,11 +24,6 @@ final class Registers implements Workload {
     private final Map<String, Integer> seen = new ConcurrentHashMap<>();
 
     @Override
-    public String model() {
-        return "cas-register";
-    }
-
-    @Override
     public Talk talk(SplittableRandom random) {
         return new Talk() {
             @Override

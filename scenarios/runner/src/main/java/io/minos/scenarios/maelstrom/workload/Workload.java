@@ -9,9 +9,6 @@ import java.util.SplittableRandom;
 
 /** What the clients of one run ask. Thread-safe. */
 public interface Workload {
-    /** The model or promise that judges what was answered, as {@code minos check} calls it. */
-    String model();
-
     /** For one client, which asks one thing after the other. */
     Talk talk(SplittableRandom random);
 

@@ -30,10 +30,6 @@ public final class Workloads {
         return List.copyOf(ALL.keySet());
     }
 
-    public static Workload broadcast(Topology topology) {
-        return Elements.ofBroadcast(topology);
-    }
-
     /** A new one; empty: none is called so. */
     public static Optional<Workload> named(String name) {
         return named(name, WorkloadOptions.DEFAULT);

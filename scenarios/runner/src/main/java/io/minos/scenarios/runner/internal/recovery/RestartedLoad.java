@@ -16,7 +16,6 @@ import io.minos.scenarios.workload.internal.FinalOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The requests to a cluster that was restarted on a crash state. Its load is over, and is known from the history. */
@@ -30,7 +29,6 @@ public final class RestartedLoad implements LoadDriver {
     private final List<FinalOperations> ofOwnWorkloads = new ArrayList<>();
     private final boolean followsRecovery;
     private boolean writesOnceMore;
-    private Optional<Runnable> furtherRestart = Optional.empty();
     private boolean hasGivenUp;
     private Duration took = Duration.ZERO;
 
@@ -70,11 +68,6 @@ public final class RestartedLoad implements LoadDriver {
         writesOnceMore = true;
     }
 
-    /** Has the cluster restart between a write and its read, once it has recovered. */
-    public void restartOnceMore(Runnable restart) {
-        furtherRestart = Optional.of(restart);
-    }
-
     /** Ends the wait for the nodes, and skips the final reads, if the condition holds before they serve. */
     public void giveUpWhen(BooleanSupplier seemsStuck) {
         recovery.giveUpWhen(() -> {
@@ -98,13 +91,8 @@ public final class RestartedLoad implements LoadDriver {
         boolean recovered = recovery.awaitRecovery();
         took = Duration.ofNanos(System.nanoTime() - startNanos);
         hasGivenUp &= !recovered;
-        if (recovered && (writesOnceMore || followsRecovery || furtherRestart.isPresent())) {
+        if (recovered && (writesOnceMore || followsRecovery)) {
             send(followsRecovery ? new Action.Read(AFTER_RECOVERY) : new Action.Write(AFTER_RECOVERY, "restarted"));
-        }
-        if (recovered && furtherRestart.isPresent()) {
-            furtherRestart.get().run();
-            recovered = recovery.awaitRecovery();
-            send(new Action.Read(AFTER_RECOVERY));
         }
         return recovered;
     }
