@@ -4,12 +4,11 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>scenarios-bench</artifactId>
   <name>Minos benchmarks</name>
-  <description>Benchmarks of stores, of the checkers and of the simulator.</description>
+  <description>Benchmarks of stores, and of Minos itself.</description>
   <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
-    <dependency><groupId>io.minos</groupId><artifactId>reports-browser</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>

@@ -1,4 +1,4 @@
-/** A headless browser, in which tests and {@code minos bench timeline} open the pages. */
+/** A headless browser, in which tests open the pages. */
 @NullMarked
 package io.minos.reports.browser;
 

@@ -8,10 +8,10 @@ import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.txn.TxnAnalysis;
 import io.minos.checker.txn.TxnAnomaly;
 import io.minos.checker.txn.TxnReport;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large loads of a store of lists, right and with anomalies. */
 class TxnBenchTest {
+    /** No planted line has more transactions. */
+    private static final int PLANTED_MAX = 8;
     /** Only registers have these. */
     private static final Set<Phenomenon> NOT_OF_LISTS = EnumSet.of(Phenomenon.CYCLIC_VERSIONS);
 
@@ -37,8 +39,18 @@ class TxnBenchTest {
 
     @Test
     void an_anomaly_of_each_kind_is_found_among_others() {
-        List<String> lines = new ArrayList<>();
-        assertThat(new TxnBench(List.of(3_000), 1, lines::add).run()).as("%s", lines).isTrue();
+        TxnLoad load = new TxnLoad(new SplittableRandom(1));
+        Map<Phenomenon, Long> firstIds = new EnumMap<>(Phenomenon.class);
+        PlantedAnomalies.lines().forEach((kind, line) -> {
+            load.run(200);
+            firstIds.put(kind, load.plant(line));
+        });
+        load.run(200);
+
+        TxnReport report = TxnAnalysis.of(load.finish().build(Names.NUMBERS), Options.NOTHING_GRANTED);
+
+        firstIds.forEach((kind, first) -> assertThat(report.anomalies()).as("%s", kind).anyMatch(anomaly ->
+                anomaly.kind() == kind && anomaly.txns().stream().allMatch(id -> id >= first && id < first + PLANTED_MAX)));
         assertThat(PlantedAnomalies.lines().keySet()).isEqualTo(EnumSet.complementOf(EnumSet.copyOf(NOT_OF_LISTS)));
     }
 

@@ -119,9 +119,7 @@ class SimCommandTest {
     @Test
     void its_subcommands_help_with_examples() {
         assertThat(execute("sim", "shrink", "--help")).isZero();
-        assertThat(execute("bench", "sim", "--help")).isZero();
-        assertThat(execute("bench", "txn", "--help")).isZero();
-        assertThat(out.toString()).contains("Usage: minos sim shrink", "Usage: minos bench sim", "Usage: minos bench txn").containsPattern("(?s)Examples:.*Examples:");
+        assertThat(out.toString()).contains("Usage: minos sim shrink", "Examples:");
     }
 
     static Stream<Arguments> mistakes() {
@@ -136,9 +134,7 @@ class SimCommandTest {
                 Arguments.of(new String[] {"sim", "--seed", "1", "--nodes", "0"}, "minos: --nodes must be 1 to 9"),
                 Arguments.of(new String[] {"sim", "--seed", "1", "--seconds-simulated", "0"}, "minos: --seconds-simulated must be 0.1 or more"),
                 Arguments.of(new String[] {"sim", "shrink"}, "minos: sim shrink needs a seed that fails: --seed N"),
-                Arguments.of(new String[] {"sim", "shrink", "smoke", "--seed", "1", "--seconds-simulated", "2"}, "minos: seed 1 has no violation with these options, so there is nothing to shrink"),
-                Arguments.of(new String[] {"bench", "sim", "--seeds", "0"}, "minos: --seeds must be positive, and --warm-up not negative"),
-                Arguments.of(new String[] {"bench", "txn", "--transactions", "10"}, "minos: --transactions must be 1000 or more"));
+                Arguments.of(new String[] {"sim", "shrink", "smoke", "--seed", "1", "--seconds-simulated", "2"}, "minos: seed 1 has no violation with these options, so there is nothing to shrink"));
     }
 
     @ParameterizedTest

@@ -11,16 +11,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "bench",
-        subcommands = {BenchGrpcCommand.class, BenchSimCommand.class, BenchTxnCommand.class, BenchWitnessCommand.class, BenchCheckerCommand.class, BenchMutationsCommand.class,
-            BenchTimelineCommand.class, BenchDriverCommand.class, BenchOverheadCommand.class, BenchDetectionCommand.class,
+        subcommands = {BenchGrpcCommand.class, BenchWitnessCommand.class, BenchCheckerCommand.class, BenchMutationsCommand.class,
+            BenchDriverCommand.class, BenchOverheadCommand.class, BenchDetectionCommand.class,
             BenchStoreMutationsCommand.class},
         description = {
             "Benchmarks stores, or Minos itself.",
             "Without a subcommand, it compares the put and range throughput and latency of the given stores through "
                     + "etcd's JSON gateway, with 256-byte values, in alternating rounds."
         },
-        footer = {"  minos bench node etcd", "  minos bench node --nodes 3 --clients 64 --round 5s", "  minos bench grpc", "  minos bench sim", "  minos bench txn", "  minos bench witness", "  minos bench checker",
-            "  minos bench mutations", "  minos bench timeline", "  minos bench driver", "  minos bench overhead", "  minos bench detection",
+        footer = {"  minos bench node etcd", "  minos bench node --nodes 3 --clients 64 --round 5s", "  minos bench grpc", "  minos bench witness", "  minos bench checker",
+            "  minos bench mutations", "  minos bench driver", "  minos bench overhead", "  minos bench detection",
             "  minos bench store-mutations"})
 public final class BenchCommand extends StoreBenchCommand {
     @Option(names = "--clients", split = ",", defaultValue = "1,64", paramLabel = "N",
