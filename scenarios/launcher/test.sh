@@ -56,8 +56,9 @@ run_deep_tests() {
   # Java would take another word, or a larger number, for no seed at all.
   if [[ ! $seed =~ ^[1-9][0-9]{0,9}$ ]] || ((seed > 2000000000)); then fail "minos.seed must be a number from 1 to 2000000000" 254; fi
   again+=" -Dminos.seed=$seed"
+  export PATH="$state/stores/bin:$PATH"   # for the Compose and the Gradle that --all has installed
+  [ ${#others[@]} != 0 ] || require_deep_prerequisites
   echo "The seed is $seed; $again repeats this run."
-  export PATH="$state/stores/bin:$PATH"   # for the Compose that --all has installed
   begin_tests
   bypass_python_shim
   # One module's failure must not keep the later ones from their turn.
@@ -70,6 +71,20 @@ run_deep_tests() {
   test_arm64
   test_image
   test_release
+}
+
+# The deep tests take long, and must not fail at their end for lack of a program.
+require_deep_prerequisites() {
+  local program missing=()
+  is_root || missing+=(root)
+  for program in etcd dockerd podman debootstrap gradle; do
+    PATH=$PATH:/usr/sbin type -P "$program" >/dev/null || missing+=("$program")
+  done
+  docker-compose version 2>/dev/null | grep -q 'Docker Compose' || missing+=(docker-compose)
+  git -C "$home" rev-parse HEAD >/dev/null 2>&1 || missing+=("a checkout that git accepts")
+  [ ${#missing[@]} != 0 ] || return 0
+  printf -v program '%s, ' "${missing[@]}"
+  fail "the deep tests need ${program%, }; $me test --all installs the programs, and -Dtest=CLASS runs one test" 254
 }
 
 test_release() {

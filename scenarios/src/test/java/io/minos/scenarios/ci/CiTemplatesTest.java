@@ -160,7 +160,7 @@ class CiTemplatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"examples/github-actions.yaml", "examples/github-verdict.yaml", "examples/github-hunt.yaml",
-        "examples/github-deep-tests.yaml", ReleaseWorkflowTest.WORKFLOW})
+        ".github/workflows/tests.yaml", ".github/workflows/deep-tests.yaml", ReleaseWorkflowTest.WORKFLOW})
     @Tag("programs")
     void a_workflow_passes_actionlint_with_the_inputs_that_the_action_has(String example) throws IOException {
         StoreRuns.assumeInstalled("actionlint");

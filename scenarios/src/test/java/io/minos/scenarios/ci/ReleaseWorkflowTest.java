@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the scripts of the release's workflow, with stand-ins for {@code ./minos release}, Docker and GitHub's client. */
 class ReleaseWorkflowTest {
-    static final String WORKFLOW = "examples/github-release.yaml";
+    static final String WORKFLOW = ".github/workflows/release.yaml";
     private static final String IMAGE = "ghcr.io/acme/minos:7.8.9";
 
     @TempDir

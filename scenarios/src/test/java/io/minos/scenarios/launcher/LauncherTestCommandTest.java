@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code ./minos test} prints, and what {@code --deep} asks of Maven. */
 @Timeout(60)
 class LauncherTestCommandTest {
+    private static final String SOME_TEST = "-Dtest=SomeTest";
     /** Two modules that are tested side by side, and end in the other order. */
     private static final String PASSES = """
             [builder-1] [INFO] --- maven-surefire-plugin:3.2.5:test (default-test) @ checker ---
@@ -64,22 +65,33 @@ class LauncherTestCommandTest {
     @Test
     @Tag("long")
     void deep_tests_get_a_fresh_seed_which_the_printed_command_repeats() throws Exception {
-        String first = run(FAILS, 0, "test", "--deep").out().lines().findFirst().orElseThrow();
+        String first = run(FAILS, 0, "test", "--deep", SOME_TEST).out().lines().findFirst().orElseThrow();
         String seed = first.replaceFirst("The seed is (\\d+); .*", "$1");
 
-        assertThat(first).endsWith("./minos test --deep -Dminos.seed=" + seed + " repeats this run.");
+        assertThat(first).endsWith("./minos test --deep " + SOME_TEST + " -Dminos.seed=" + seed
+                + " repeats this run.");
         assertThat(checkout.builds()).last().asString()
                 .contains("-Dgroups=oracle -Dminos.deep=true -Dminos.seed=" + seed + " ");
-        assertThat(run(FAILS, 0, "test", "--deep").out()).startsWith("The seed is ").doesNotContain(seed);
-        assertThat(run(FAILS, 0, "test", "--deep", "-Dminos.seed=" + seed).out()).startsWith(first);
+        assertThat(run(FAILS, 0, "test", "--deep", SOME_TEST).out()).startsWith("The seed is ")
+                .doesNotContain(seed);
+        assertThat(run(FAILS, 0, "test", "--deep", SOME_TEST, "-Dminos.seed=" + seed).out()).startsWith(first);
     }
 
     @Test
     @Tag("long")
     void deep_tests_do_not_pass_with_a_failure_that_maven_ignores_without_tests_or_with_a_bad_seed() throws Exception {
-        assertThat(run(FAILS, 0, "test", "--deep").code()).isEqualTo(255);
+        assertThat(run(FAILS, 0, "test", "--deep", SOME_TEST).code()).isEqualTo(255);
         assertThat(run("", 0, "test", "--deep", "-Dtest=NoSuchTest").code()).isEqualTo(254);
         assertThat(run(PASSES, 0, "test", "--deep", "-Dminos.seed=1e9").code()).isEqualTo(254);
+    }
+
+    @Test
+    void all_deep_tests_are_refused_before_the_build_if_a_prerequisite_is_missing() throws Exception {
+        Ended ended = run(PASSES, 0, "test", "--deep");
+
+        assertThat(ended.code()).isEqualTo(254);
+        assertThat(ended.err()).startsWith("minos: the deep tests need ").contains("a checkout that git accepts");
+        assertThat(ended.out()).isEmpty();
     }
 
     private Ended run(String mavenPrints, int mavenCode, String... arguments) throws Exception {

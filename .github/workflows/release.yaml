@@ -1,5 +1,5 @@
 # Publishes the release of a tag such as v0.4.0: its files on GitHub, and ghcr.io/OWNER/minos:0.4.0 for x86-64 and ARM64.
-# Copy this file to .github/workflows in the repository of Minos. It has not been run on GitHub's own runners.
+# It has not been run on GitHub's own runners.
 name: release
 on:
   push:

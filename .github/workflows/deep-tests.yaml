@@ -1,10 +1,13 @@
 # Compares Minos with its oracles each night on GitHub Actions, with a fresh seed. See CONTRIBUTING.md.
-# Copy this file to .github/workflows in the repository of Minos. It has not been run on GitHub's own runners.
+# It has not been run on GitHub's own runners.
 name: deep tests
 on:
   workflow_dispatch:
   schedule:
     - cron: "0 2 * * *"
+
+permissions:
+  contents: read
 
 jobs:
   deep:
@@ -12,18 +15,21 @@ jobs:
     timeout-minutes: 180
     container:
       image: debian:12                       # It has etcd 3.4.23, whose responses the tests compare with.
-      options: --privileged -v /dev:/dev     # The comparison with ext4 needs loop devices.
+      options: --privileged --init -v /dev:/dev   # The comparison with ext4 needs loop devices.
     steps:
       - run: |
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven \
             python3 perl etcd-server e2fsprogs xfsprogs debootstrap podman runc netavark aardvark-dns iptables iproute2 \
             docker.io nftables busybox catatonit postgresql redis-server zookeeper
+          git config --global --add safe.directory '*'   # The runner's user owns the checkout, which a test clones.
       - uses: mamba-org/setup-micromamba@v3
-      - run: |                               # Debian 12 has only Compose 1.
+      - run: |                               # Debian 12 has only Compose 1 and Gradle 4.
           micromamba create -y -p /opt/compose --override-channels -c conda-forge docker-compose
-          echo /opt/compose/bin >>"$GITHUB_PATH"
+          micromamba create -y -p /opt/gradle --override-channels -c conda-forge --no-deps gradle=9
+          printf '%s\n' /opt/compose/bin /opt/gradle/bin >>"$GITHUB_PATH"
       - uses: actions/checkout@v7
+        with: {persist-credentials: false}
       - run: ./minos test --deep
       - uses: actions/upload-artifact@v7
         if: failure()
