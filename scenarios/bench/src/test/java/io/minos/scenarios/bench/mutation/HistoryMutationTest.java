@@ -48,6 +48,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("oracle")
 class HistoryMutationTest {
+    /** The true histories of this class, which {@link ExportedMutations} mutates too. */
+    static final List<History> HISTORIES = new ArrayList<>();
     private static final long SEED = Long.getLong("minos.seed", 1);
     private static final Map<TrueHistory, List<HistoryMutation>> MUTATIONS = new IdentityHashMap<>();
     private static final String LOAD = """
@@ -71,7 +73,7 @@ class HistoryMutationTest {
     private static final String OBJECTS = "workloads: [{kind: bank}, {kind: list-append}, {kind: counter}]\nduration: 2s\n";
     /** Lists, counters and accounts, built from guarded transactions and as a store's own. */
     private static final List<TrueHistory> OF_OBJECTS = List.of(simulated("name: objects\nrate: 100\n" + OBJECTS),
-            TrueHistory.of("an adapter", InMemoryRun.correct(OBJECTS)), serialSelects());
+            listed("an adapter", InMemoryRun.correct(OBJECTS)), serialSelects());
 
     /** Neither the simulator nor an adapter has selects, so one client performs them on a list of rows. */
     private static TrueHistory serialSelects() {
@@ -92,7 +94,7 @@ class HistoryMutationTest {
             events.add(new Event(i + 1, i + 1, "0", null, Event.Type.OK, txn.f(),
                     new PredicateTxn(txn.group(), txn.ops(), results), null, null));
         }
-        return TrueHistory.of("selects", History.of(events));
+        return listed("selects", History.of(events));
     }
 
     private static final TrueHistory OF_CALLS = simulated("""
@@ -161,7 +163,7 @@ class HistoryMutationTest {
             Path file = Files.write(Files.createTempFile("history", ".jsonl"), gzip.readAllBytes());
             History history = HistoryReader.read(file);
             Files.delete(file);
-            return TrueHistory.of(name, history);
+            return listed(name, history);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -239,7 +241,13 @@ class HistoryMutationTest {
     }
 
     private static TrueHistory simulated(String yaml) {
-        return TrueHistory.simulated(SimulatedScenarioFile.parse("test", yaml), 1);
+        List<Event> events = SimulatedRun.play(SimulatedScenarioFile.parse("test", yaml), 1).history();
+        return listed("simulator", History.of(events));
+    }
+
+    private static TrueHistory listed(String name, History history) {
+        HISTORIES.add(history);
+        return TrueHistory.of(name, history);
     }
 
     @Test
