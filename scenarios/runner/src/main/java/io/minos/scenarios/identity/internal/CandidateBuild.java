@@ -175,7 +175,8 @@ public final class CandidateBuild {
         Map<String, Path> places = pair(files);
         Set<Path> written = files.entries().stream().filter(entry -> entry.state().equals(FileState.WRITTEN))
                 .map(entry -> locate(entry.path(), files, places)).collect(Collectors.toSet());
-        Match match = named.stream().filter(path -> !places.containsValue(path) && !written.contains(path)).findFirst()
+        Match match = named.stream().filter(path -> !places.containsValue(path) && !written.contains(path))
+                .filter(files::wouldName).findFirst()
                 .map(path -> Match.unknown("Its command did not name " + path + ".")).orElse(Match.SAME);
         boolean isHere = files.machine().isEmpty() || files.machine().equals(MachineFiles.ID);
         boolean hasCompared = isHere;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.reports.runs.Provenance;
+import io.minos.reports.runs.internal.SystemPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,6 +111,11 @@ record RecordedBuild(Path home, String machine, String declaredSha256, List<Stri
             }
         }
         return plain.toString();
+    }
+
+    /** Minos 0.4.0, which recorded no machine, left out each file that was named like an interpreter or a utility. */
+    boolean wouldName(Path file) {
+        return !machine.isEmpty() || !SystemPrograms.includes(String.valueOf(file.getFileName()));
     }
 
     /** Returns the digests of the files that the nodes have used. */

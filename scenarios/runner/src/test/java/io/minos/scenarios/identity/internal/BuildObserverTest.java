@@ -602,6 +602,8 @@ class BuildObserverTest {
                 new TypeReference<Map<String, Object>>() {}));
 
         assertThat(compare(source, run)).isEqualTo(Match.SAME);
+        assertThat(Files.writeString(home.resolve("python"), "").toFile().setExecutable(true)).isTrue();
+        assertThat(compare(source(List.of("./python", "kv.pl")), run)).isEqualTo(Match.SAME);
         append("adapter.py");
         assertThat(compare(source, run).relation()).isEqualTo(UNKNOWN);
         append("kv.pl");
