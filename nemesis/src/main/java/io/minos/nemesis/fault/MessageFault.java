@@ -2,9 +2,9 @@ package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Turns;
-import io.minos.nemesis.internal.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
