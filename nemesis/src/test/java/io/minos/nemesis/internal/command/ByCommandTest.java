@@ -271,7 +271,7 @@ final class ByCommandTest {
         ActiveFault fault = new Nemesis(Capabilities.of(cluster), history, new SplittableRandom(1))
                 .inject(FaultSpec.of(FaultKind.KILL, new Target.Any()));
 
-        assertThat(seen(fault)).singleElement().asString().startsWith("AGAINST exception");
+        assertThat(seen(fault)).singleElement().asString().matches("AGAINST process n. was not running");
     }
 
     @Test
