@@ -5,7 +5,6 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.scenarios.etcd.internal.WireWorkload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,8 +6,8 @@ import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.KubernetesRequests;
-import io.minos.scenarios.etcd.internal.WireWorkload;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.generator.WireWorkload;
 import java.util.List;
 import java.util.function.Predicate;
 

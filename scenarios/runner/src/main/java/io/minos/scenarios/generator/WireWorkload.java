@@ -1,8 +1,7 @@
-package io.minos.scenarios.etcd.internal;
+package io.minos.scenarios.generator;
 
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.workload.OperationGenerator;
-import io.minos.scenarios.generator.Generator;
 import java.util.function.Predicate;
 
 /** A workload whose generator needs the client's messages, errors and headers, of which the checker knows nothing. */
