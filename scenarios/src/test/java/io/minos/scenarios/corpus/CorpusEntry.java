@@ -45,6 +45,15 @@ final class CorpusEntry {
         }
     }
 
+    /** A stored scenario names its store's file by an absolute path, which is elsewhere after unpacking. */
+    void pointScenariosHere() throws IOException {
+        for (Path run : runs()) {
+            Path scenario = run.resolve("scenario.yaml");
+            Files.writeString(scenario, Files.readString(scenario)
+                    .replace("/tmp/minos-corpus/" + directory.getFileName() + "/entry", directory.toString()));
+        }
+    }
+
     List<String> lines() {
         return lines;
     }

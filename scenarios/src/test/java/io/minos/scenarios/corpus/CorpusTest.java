@@ -78,6 +78,7 @@ class CorpusTest {
     @Tag("programs")
     void the_store_starts_on_the_crash_state_that_a_sweep_has_kept() throws Exception {
         CorpusEntry entry = withPython("sweep");
+        entry.pointScenariosHere();
         String state = "out/states/" + entry.json("out/sweep.json").at("/findings/0/states/0").asText();
 
         entry.noteExit("recover " + state + " --for 0s --out recovered");
@@ -92,6 +93,7 @@ class CorpusTest {
     @Tag("programs")
     void a_shrunk_finding_becomes_a_regression_scenario_and_is_shrunk_further() throws Exception {
         CorpusEntry entry = withPython("shrink");
+        entry.pointScenariosHere();
         String failing = "out/" + entry.json("out/shrink.json").get("failingRun").asText();
 
         entry.noteExit("regression out regressions");
