@@ -25,8 +25,8 @@
     <module>scenarios/stores</module>
     <module>scenarios/runner</module>
     <module>scenarios/sim</module>
-    <module>scenarios/bench</module>
     <module>scenarios/cli</module>
+    <module>scenarios/bench</module>
     <module>scenarios</module>
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>

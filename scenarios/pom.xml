@@ -11,8 +11,8 @@
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
-    <dependency><groupId>io.minos</groupId><artifactId>scenarios-bench</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-cli</artifactId></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-bench</artifactId><scope>test</scope></dependency>
     <!-- for the rules of all rooms, and for the node's flags in the manual -->
     <dependency><groupId>io.minos</groupId><artifactId>node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

@@ -5,13 +5,15 @@
   <artifactId>scenarios-bench</artifactId>
   <name>Minos benchmarks</name>
   <description>Benchmarks of stores, and of Minos itself.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
+  <properties>
+    <surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
   <dependencies>
-    <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
-    <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <!-- This jar comes alone, so it can use only the libraries of the command line. -->
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-cli</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <!-- Only the JVM that generates store mutants gets it, from target/store-mutations. -->
     <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><scope>provided</scope></dependency>
   </dependencies>

@@ -7,7 +7,8 @@
   <description>The command line.</description>
   <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
-    <dependency><groupId>io.minos</groupId><artifactId>scenarios-bench</artifactId></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -3,7 +3,6 @@ package io.minos.scenarios.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.cli.Cli;
-import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.launcher.MadeUpCheckout.Ended;
 import java.io.BufferedReader;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** The script {@code minos}: how it ends, whatever happens to the JVM that it started. */
 @Timeout(60)
@@ -64,13 +62,7 @@ class LauncherTest {
     }
 
     @Test
-    void the_help_starts_with_five_commands_and_leads_to_all_others() throws Exception {
-        assertThat(checkout.run("", "--help").out().lines().filter(line -> line.matches("  [a-z].*"))).hasSize(5);
-        String all = checkout.run("", "help", "all").out();
-        new CommandLine(new Main()).getSubcommands().forEach((name, command) -> {
-            assertThat(all).contains(name.equals("help") ? name : "\n  " + name + " ");
-            command.getSubcommands().keySet().forEach(inner -> assertThat(all).contains("\n  " + name + " " + inner + " "));
-        });
+    void the_help_of_a_command_is_that_commands_own() throws Exception {
         assertThat(checkout.run("exit 100", "help", "sim", "mutants").code()).isZero();
         assertThat(checkout.javaWords()).endsWith("sim", "mutants", "--help");
     }
@@ -138,7 +130,7 @@ class LauncherTest {
 
     @Test
     void what_fails_in_the_launcher_itself_is_no_verdict() throws Exception {
-        Process launcher = checkout.launcher("").command("bash", "-c", "exec ./minos help >/dev/full").start();
+        Process launcher = checkout.launcher("").command("bash", "-c", "exec ./minos --version >/dev/full").start();
 
         assertThat(MadeUpCheckout.end(launcher).code()).isEqualTo(Cli.HARNESS_FAILED);
     }

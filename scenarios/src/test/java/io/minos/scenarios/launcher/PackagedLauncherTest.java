@@ -69,8 +69,10 @@ class PackagedLauncherTest {
         assertThat(minos.run("exit 100", "--version").out()).isEqualTo("minos 7.8 (4567ef)\n");
 
         Path linked = Files.createSymbolicLink(Files.createDirectory(directory.resolve("bin")).resolve("minos"), minos.home().resolve("minos"));
-        ProcessBuilder onPath = minos.launcher("exit 100").command("env", "minos", "help", "all");
+        ProcessBuilder onPath = minos.launcher("exit 100").command("env", "minos", "bench");
         onPath.environment().merge("PATH", linked.getParent() + ":", (path, ours) -> ours + path);
-        assertThat(MadeUpCheckout.end(onPath.start()).out()).startsWith("Usage: minos COMMAND").contains("`minos help COMMAND`").doesNotContain("./minos", "This checkout");
+        assertThat(MadeUpCheckout.end(onPath.start()).code()).isZero();
+        assertThat(minos.javaWords()).contains("-Dminos.command=minos")
+                .anyMatch(word -> word.endsWith(":" + minos.home().resolve("lib/minos-7.8-bench.jar")));
     }
 }

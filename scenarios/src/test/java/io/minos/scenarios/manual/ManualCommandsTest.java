@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -261,20 +259,15 @@ class ManualCommandsTest {
         if (verbs.equals("node")) {
             assertThat(NodeConfig.parse(List.of(words(line)).subList(1, words(line).length), Map.of())).isInstanceOf(Invocation.Run.class);
         } else if (verbs.startsWith("node") || Set.of("build", "test", "package", "install").contains(verbs)) {
-            assertThat(launcherUsage()).anyMatch(usage -> usage.matches("  (.*; )?" + verbs + "( .*)?") || usage.contains("; " + verbs.replaceFirst("node ", "") + " "));
+            assertThat(launcherUsage()).anyMatch(usage -> usage.startsWith("  " + verbs + " "));
         } else {
             assertThat(PARSER.parseArgs(words(line)).hasSubcommand()).isTrue();
         }
     }
 
-    private static List<String> launcherUsage() throws Exception {
-        Process usage = new ProcessBuilder("bash", Manual.ROOT.resolve("minos").toString(), "help", "all").redirectErrorStream(true).start();
-        try (var said = usage.inputReader(StandardCharsets.UTF_8)) {
-            List<String> lines = said.lines().toList();
-            assertThat(usage.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            return lines;
-        } finally {
-            usage.destroyForcibly();
-        }
+    private static List<String> launcherUsage() {
+        var printed = new StringWriter();
+        assertThat(Cli.execute(new String[] {"help", "all"}, new PrintWriter(printed), new PrintWriter(printed))).isZero();
+        return printed.toString().lines().toList();
     }
 }

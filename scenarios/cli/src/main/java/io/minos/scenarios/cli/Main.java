@@ -5,7 +5,6 @@ import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.VerboseOption;
-import io.minos.scenarios.cli.internal.bench.BenchCommand;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
 import io.minos.scenarios.cli.internal.check.LevelsCommand;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
@@ -44,6 +43,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -54,28 +54,11 @@ import picocli.CommandLine.Spec;
 @Command(name = "minos",
         mixinStandardHelpOptions = true,
         versionProvider = Main.MinosVersion.class,
-        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SweepCommand.class, RecoverCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, SetupKnossosCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, RegressionCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, AcceptCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
-        synopsisSubcommandLabel = "COMMAND",
-        description = "Runs a workload against a cluster, injects faults, and checks the recorded history for "
-                + "consistency violations.",
-        footerHeading = "%nExamples:%n",
-        footer = {
-            "  minos run                       # default scenario on three reference nodes",
-            "  minos run smoke --target etcd   # test the etcd binary on the PATH",
-            "  minos hunt --target etcd        # run random scenarios for 30 minutes",
-            "  minos sim --seed 7              # simulate a cluster deterministically",
-            "  minos scenarios                 # list the built-in scenarios",
-            "  minos faults                    # list the faults",
-            "  minos targets                   # list the supported stores",
-            "  minos init mystore              # create a scenario and adapter for your store",
-            "  minos check history.edn --model cas-register",
-            "",
-            "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error."
-        })
+        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SweepCommand.class, RecoverCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, SetupKnossosCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, RegressionCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, AcceptCommand.class, GateCommand.class, ServeCommand.class, Overview.class},
+        modelTransformer = Benchmarks.class)
 public final class Main implements Runnable {
     static final int USAGE = ExitCodes.USAGE;
     static final int HARNESS_FAILED = ExitCodes.HARNESS_FAILED;
-    private static final List<String> LAUNCHER_COMMANDS = List.of("node", "setup", "build", "test", "package", "install", "release");
 
     @Spec
     private CommandSpec spec;
@@ -155,12 +138,15 @@ public final class Main implements Runnable {
     /** Builds only the command that is named, since reading the options of all takes longer than a small check. */
     private static CommandLine commandLine(String[] args) {
         for (Class<?> type : Main.class.getAnnotation(Command.class).subcommands()) {
-            if (args.length > 0 && type != CommandLine.HelpCommand.class
+            if (args.length > 0 && type != Overview.class
                     && type.getAnnotation(Command.class).name().equals(args[0])) {
                 return new CommandLine(CommandSpec.create().name("minos")).addSubcommand(type);
             }
         }
-        return new CommandLine(new Main());
+        var minos = new CommandLine(new Main());
+        minos.getCommandSpec().usageMessage().sectionKeys(List.of("overview"))
+                .sectionMap(Map.of("overview", help -> Overview.brief(help.commandSpec())));
+        return minos;
     }
 
     private static List<CommandLine> subcommands(CommandLine command) {
@@ -209,7 +195,7 @@ public final class Main implements Runnable {
         String word = unmatched.getUnmatched().get(0).split("=", 2)[0];
         CommandSpec command = e.getCommandLine().getCommandSpec();
         Stream<String> known = word.startsWith("-") ? command.optionsMap().keySet().stream().filter(name -> name.startsWith("--"))
-                : Stream.concat(command.subcommands().keySet().stream(), command.parent() == null ? LAUNCHER_COMMANDS.stream() : Stream.empty());
+                : Stream.concat(command.subcommands().keySet().stream(), command.parent() == null ? Overview.launcherCommands() : Stream.empty());
         return Typos.hint(word, known.toList());
     }
 

@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.installation.Version;
 import java.io.FilterWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,9 +26,9 @@ class MainTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "setup-knossos", "recheck", "accept", "shrink", "check", "compare", "gate", "serve", "bench"})
+    @ValueSource(strings = {"run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "setup-knossos", "recheck", "accept", "shrink", "check", "compare", "gate", "serve"})
     void every_command_helps_with_examples(String command) {
-        assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
+        assertThat(execute(command, "--help")).isZero();
         assertThat(out.toString()).contains("Usage: minos").contains("Examples:");
     }
 
@@ -50,7 +51,7 @@ class MainTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run", "sim", "sim shrink", "scenarios", "recheck", "shrink", "check", "compare", "gate", "bench grpc"})
+    @ValueSource(strings = {"run", "sim", "sim shrink", "scenarios", "recheck", "shrink", "check", "compare", "gate"})
     void every_command_says_the_version(String command) {
         assertThat(execute((command + " --version").split(" "))).isZero();
         assertThat(out.toString()).startsWith("minos ");
@@ -116,11 +117,6 @@ class MainTest {
                 Arguments.of(new String[] {"chek"}, "minos: Unknown command: 'chek' (did you mean check?) (see minos --help)"),
                 Arguments.of(new String[] {"biuld", "--help"}, "minos: Unknown command: 'biuld' (did you mean build?) (see minos --help)"),
                 Arguments.of(new String[] {"nod", "--name", "n1"}, "minos: Unknown command: 'nod' (did you mean node?) (see minos --help)"),
-                Arguments.of(new String[] {"bench", "drivr"}, "minos: there is no store \"drivr\"; there are node, etcd, etcd:PATH (did you mean minos bench driver?)"),
-                Arguments.of(new String[] {"bench", "driver", "--rate", "9"}, "minos: --rate applies only to the store none"),
-                Arguments.of(new String[] {"bench", "driver", "none", "--nodes", "1"}, "minos: --nodes does not apply to the store none"),
-                Arguments.of(new String[] {"bench", "driver", "none", "--open", "4001"},
-                        "minos: --rate must be 1 to 1000000, and --open 1 to 4000 and at most 10 times the rate"),
                 Arguments.of(new String[] {"run", "--traget=etcd"}, "minos: Unknown option: '--traget' (did you mean --target?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "--sead", "5"}, "minos: Unknown option: '--sead' (did you mean --seed?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "smok"}, "minos: there is no scenario smok; there are " + String.join(", ", Catalogue.names()) + ", or give a YAML file (did you mean smoke?)"),
@@ -148,17 +144,8 @@ class MainTest {
                 Arguments.of(new String[] {"serve", "no/such/runs"}, "minos: there is no directory no/such/runs; ./minos run makes the first run in runs"),
                 Arguments.of(new String[] {"serve", "--port", "70000"}, "minos: --port 70000 is not a port; give a number from 0 to 65535"),
                 Arguments.of(new String[] {"run", "--target", "db/mine.yaml"}, "minos: --target cannot be a file; for the store that the file describes, write program:db/mine.yaml"),
-                Arguments.of(new String[] {"bench", "overhead", "--round", "1s"}, "minos: --rounds must be positive, and --round at least 10s"),
-                Arguments.of(new String[] {"bench", "store-mutations", "--pairs"}, "minos: --pairs requires --control"),
-                Arguments.of(new String[] {"bench", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),
-                Arguments.of(new String[] {"bench", "node", "--rounds", "0"}, "minos: --rounds, --nodes and --clients must be positive"),
-                Arguments.of(new String[] {"bench", "grpc", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),
-                Arguments.of(new String[] {"bench", "grpc", "node", "--connections", "0"}, "minos: --rounds, --connections, --nodes and --clients must be positive"),
-                Arguments.of(new String[] {"bench", "grpc", "node", "--watch-rate", "-1"}, "minos: --watch-rate must be 0 to 100000"),
-                Arguments.of(new String[] {"bench", "grpc", "node", "--time-limit", "30s"},
-                        "minos: --time-limit is too short for 80 rounds and 40 s of warm-ups; give 49s or more, or measure less"),
-                Arguments.of(new String[] {"bench", "grpc", "node", "--work", "swim"},
-                        "minos: --work cannot be \"swim\"; allowed are put, range, serial"));
+                Arguments.of(new String[] {"bench", "grpc", "--quick"}, "minos: the benchmarks are not installed: put "
+                        + "minos-" + Version.MINOS + "-bench.jar of this release into the directory lib of Minos"));
     }
 
     @ParameterizedTest

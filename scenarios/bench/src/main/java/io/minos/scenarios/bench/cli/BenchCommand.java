@@ -1,4 +1,4 @@
-package io.minos.scenarios.cli.internal.bench;
+package io.minos.scenarios.bench.cli;
 
 import io.minos.scenarios.bench.Bench;
 import io.minos.scenarios.scenario.Overrides;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "bench",
-        subcommands = {BenchGrpcCommand.class, BenchWitnessCommand.class, BenchCheckerCommand.class, BenchMutationsCommand.class,
+        subcommands = {BenchGrpcCommand.class, BenchWitnessCommand.class, BenchCheckerCommand.class,
             BenchDriverCommand.class, BenchOverheadCommand.class, BenchDetectionCommand.class,
             BenchStoreMutationsCommand.class},
         description = {
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
                     + "etcd's JSON gateway, with 256-byte values, in alternating rounds."
         },
         footer = {"  minos bench node etcd", "  minos bench node --nodes 3 --clients 64 --round 5s", "  minos bench grpc", "  minos bench witness", "  minos bench checker",
-            "  minos bench mutations", "  minos bench driver", "  minos bench overhead", "  minos bench detection",
+            "  minos bench driver", "  minos bench overhead", "  minos bench detection",
             "  minos bench store-mutations"})
 public final class BenchCommand extends StoreBenchCommand {
     @Option(names = "--clients", split = ",", defaultValue = "1,64", paramLabel = "N",

@@ -1,10 +1,9 @@
 package io.minos.scenarios.bench.mutation;
 
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.launch.internal.MaelstromFront;
 import io.minos.scenarios.launch.internal.MaelstromSession;
-import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +23,9 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The runs that record true histories of real processes: of each store and each Maelstrom workload, with and without timeouts. */
-public final class TrueRuns {
+final class TrueRuns {
     /** Every workload; a store leaves out those that it does not support. */
     private static final String LOAD = """
             workloads:
@@ -54,33 +51,12 @@ public final class TrueRuns {
     /** A paused node answers late, and no store here may lose a write for it. */
     private static final String TIMEOUTS = "faults: [{kind: pause, target: %s, at: 3s, for: 2s}]\n";
 
-    /** @param arguments of {@code minos}, without {@code --out} and {@code --seed} */
-    public record Command(String name, List<String> arguments) {}
-
-    /** @param run creates the run that the command performs, for a seed */
-    private record Recipe(Command command, LongFunction<RunSeries.Part> run) {}
-
     private TrueRuns() {}
 
-    /**
-     * @param etcd the target, as {@code --target} takes it
-     * @param directory for the scenario files
-     */
-    public static List<Command> all(String etcd, Path directory) throws IOException {
-        return recipes(new RunEnvironment() {}, etcd, directory).stream().map(Recipe::command).toList();
-    }
-
-    /** Returns the runs of {@link #all} by their names. Each is planned when it is given its seed. */
-    public static Map<String, LongFunction<RunSeries.Part>> planned(RunEnvironment environment, String etcd,
-            Path directory) throws IOException {
+    /** Returns the runs by their names. Each is planned when it is given its seed. */
+    static Map<String, LongFunction<RunSeries.Part>> planned(Path directory) throws IOException {
         Map<String, LongFunction<RunSeries.Part>> runs = new LinkedHashMap<>();
-        recipes(environment, etcd, directory).forEach(recipe -> runs.put(recipe.command().name(), recipe.run()));
-        return runs;
-    }
-
-    private static List<Recipe> recipes(RunEnvironment environment, String etcd, Path directory) throws IOException {
-        List<Recipe> recipes = new ArrayList<>();
-        Path example = Path.of(System.getProperty("minos.home", ".")).resolve("examples/http-store").toAbsolutePath();
+        Path example = Path.of("../../examples/http-store").toAbsolutePath().normalize();
         String adapter = Stream.of("start: python3 " + RunFacts.quoted(example.resolve("store.py").toString())
                         + " --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}",
                 "adapter: python3 " + RunFacts.quoted(example.resolve("adapter.py").toString()) + " {host} {port}")
@@ -88,19 +64,19 @@ public final class TrueRuns {
         for (boolean timeouts : new boolean[] {false, true}) {
             String suffix = timeouts ? ", paused" : "";
             String follower = file("", timeouts ? "follower" : "", directory);
-            recipes.add(run(environment, "etcd" + suffix, follower, etcd, null));
+            runs.put("etcd" + suffix, run(follower, "etcd", null));
             String leader = file("", timeouts ? "leader" : "", directory);
-            recipes.add(run(environment, "zookeeper" + suffix, leader, "zookeeper", null));
+            runs.put("zookeeper" + suffix, run(leader, "zookeeper", null));
             // Redis may lose writes when it fails over, so it has no replica to fail over to.
-            recipes.add(run(environment, "redis" + suffix, file("", timeouts ? "n1" : "", directory), "redis", 1));
+            runs.put("redis" + suffix, run(file("", timeouts ? "n1" : "", directory), "redis", 1));
             String described = file(adapter, timeouts ? "n2" : "", directory);
-            recipes.add(run(environment, "adapter" + suffix, described, null, null));
+            runs.put("adapter" + suffix, run(described, null, null));
         }
         for (String workload : Workloads.names()) {
-            recipes.add(maelstrom(environment, workload, false));
-            recipes.add(maelstrom(environment, workload, true));
+            runs.put("maelstrom " + workload, maelstrom(workload, false));
+            runs.put("maelstrom " + workload + ", partitioned", maelstrom(workload, true));
         }
-        return recipes;
+        return runs;
     }
 
     private static String file(String cluster, String paused, Path directory) throws IOException {
@@ -108,20 +84,14 @@ public final class TrueRuns {
                 "name: mutations\n" + cluster + LOAD + (paused.isEmpty() ? "" : TIMEOUTS.formatted(paused))).toString();
     }
 
-    private static Recipe run(RunEnvironment environment, String name, String file, @Nullable String target,
-            @Nullable Integer nodes) {
-        List<String> arguments = new ArrayList<>(List.of("run", file));
-        if (target != null) arguments.addAll(List.of("--target", target));
-        if (nodes != null) arguments.addAll(List.of("--nodes", nodes.toString()));
-        return new Recipe(new Command(name, arguments),
-                seed -> new RunRequest(environment).target(target).nodes(nodes).unsegmented(file, seed));
+    private static LongFunction<RunSeries.Part> run(String file, String target, Integer nodes) {
+        return seed -> new RunRequest(CommandLineEnvironment.INSTANCE).target(target).nodes(nodes)
+                .unsegmented(file, seed);
     }
 
-    private static Recipe maelstrom(RunEnvironment environment, String workload, boolean partitions) {
+    private static LongFunction<RunSeries.Part> maelstrom(String workload, boolean partitions) {
         String program = Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                 "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).map(RunFacts::quoted).collect(Collectors.joining(" "));
-        List<String> arguments = new ArrayList<>(List.of("maelstrom", workload, program, "--nodes", "2", "--time-limit", "3s", "--rate", "100", "--recovery-time", "1s"));
-        if (partitions) arguments.addAll(List.of("--partitions", "700ms", "--timeout", "400ms"));
         var nodes = new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
                 MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
                 MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0));
@@ -129,8 +99,6 @@ public final class TrueRuns {
                 Duration.ofMillis(partitions ? 400 : 5_000),
                 Optional.of(new RandomPartitions(Duration.ofMillis(700), false)).filter(any -> partitions),
                 MaelstromSession.Logging.NONE);
-        String again = Launcher.command("") + arguments.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
-        return new Recipe(new Command("maelstrom " + workload + (partitions ? ", partitioned" : ""), arguments),
-                seed -> front.session(environment, seed, again + " --seed " + seed, null));
+        return seed -> front.session(CommandLineEnvironment.INSTANCE, seed, "maelstrom " + workload, null);
     }
 }

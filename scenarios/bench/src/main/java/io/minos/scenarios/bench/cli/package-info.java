@@ -1,5 +1,5 @@
 /** The benchmarks' commands. */
 @NullMarked
-package io.minos.scenarios.cli.internal.bench;
+package io.minos.scenarios.bench.cli;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.cli.internal.bench;
+package io.minos.scenarios.bench.cli;
 
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.scenarios.bench.LinearBench;

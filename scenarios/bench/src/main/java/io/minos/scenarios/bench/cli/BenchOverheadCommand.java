@@ -1,4 +1,4 @@
-package io.minos.scenarios.cli.internal.bench;
+package io.minos.scenarios.bench.cli;
 
 import io.minos.scenarios.bench.internal.overhead.OverheadBench;
 import io.minos.scenarios.cli.internal.Subcommand;
