@@ -33,7 +33,7 @@ final class Licenses {
             if (!extract(jar, to)) {
                 Path text = list(Path.of(arguments[1])).stream()
                         .filter(file -> name.startsWith(file.getFileName().toString().replace(".txt", "-"))).findFirst()
-                        .or(() -> Optional.of(home.resolve("LICENSE")).filter(any -> entry.matches("\\s*\\([^)]*Apache[^)]*2\\.0\\).*")))
+                        .or(() -> Optional.of(home.resolve("LICENSE")).filter(any -> entry.matches("\\s*\\([^)]*Apache[^)]*2(\\.0)?\\).*")))
                         .orElseThrow(() -> new IOException(name + " has no license text: add one to scenarios/distribution/licenses"));
                 Files.copy(text, to.resolve("LICENSE"));
             }

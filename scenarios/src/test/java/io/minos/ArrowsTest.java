@@ -59,7 +59,7 @@ class ArrowsTest {
                     + " internal.profile internal.shape internal.excuse internal.origin internal.discovery"
                     + " internal.format internal.output internal.workload internal.etcd linear.Budget linear.Span linear.PairMap"
                     + " txn.internal txn.ConsistencyModel txn.Phenomenon txn.Options txn.Names txn.Numbering"
-                    + " txn.Txns txn.TxnsBuilder txn.Lists txn.Ints txn.Longs txn.Bytes"),
+                    + " txn.Txns txn.TxnsBuilder txn.Lists"),
             Map.entry("readers", "interop internal.etcd.report"),
             Map.entry("evidence", "internal.evidence internal.plan internal.state internal.logs internal.assertion"
                     + " check.SuccessfulRequests"),

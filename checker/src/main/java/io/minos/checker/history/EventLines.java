@@ -72,8 +72,7 @@ final class EventLines {
     private @Nullable Event next() throws IOException {
         boolean titled = false;
         for (int skipped = 0; lines.next(); skipped++) {
-            // The end of a Markdown fence counts as a blank line; its beginning is a title.
-            int first = lines.first() == '`' && lines.text().strip().equals("```") ? 0 : lines.first();
+            int first = lines.first();
             if (first == '{' || first != 0 && events > 0) {
                 return parsed();
             }

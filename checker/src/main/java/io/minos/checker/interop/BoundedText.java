@@ -3,7 +3,7 @@ package io.minos.checker.interop;
 import java.io.IOException;
 import java.io.Reader;
 
-/** The characters of a history file, as {@link PastedText}, with CR and CR LF read as LF, and within the limits of docs/reference/limits.md. */
+/** The characters of a history file, with CR and CR LF read as LF, and within the limits of docs/reference/limits.md. */
 final class BoundedText extends Reader {
     static final int DEPTH_MAX = 500;
     static final int VALUES_PER_EVENT_MAX = 2_000_000;
@@ -13,7 +13,6 @@ final class BoundedText extends Reader {
 
     private final Reader in;
     private final Pairs pairs;
-    private final PastedText pasted = new PastedText();
     private boolean afterCr;
     private boolean ended;
     private char last = '\n';
@@ -60,9 +59,8 @@ final class BoundedText extends Reader {
         int to = from;
         for (int i = from; i < from + length; i++) {
             char c = text[i];
-            int meant = c == '\n' && afterCr ? PastedText.NOTHING : pasted.next(c == '\r' ? '\n' : c);
-            if (meant != PastedText.NOTHING) {
-                last = (char) meant;
+            if (c != '\n' || !afterCr) {
+                last = c == '\r' ? '\n' : c;
                 text[to++] = last;
                 if (last == '\n') line++;
             }

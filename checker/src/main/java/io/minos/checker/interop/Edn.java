@@ -250,7 +250,9 @@ final class Edn implements Closeable {
     }
 
     private static boolean blank(int c) {
-        return c == ',' || Character.isWhitespace(c);
+        // An invisible character within a token would make another value of it.
+        return c == ',' || Character.isWhitespace(c)
+                || c > '~' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT);
     }
 
     private int look() throws IOException {

@@ -83,7 +83,7 @@ public final class HistoryFile {
         in.mark(HEAD_BYTES);
         String head = new String(in.readNBytes(HEAD_BYTES - 1), StandardCharsets.UTF_8);
         in.reset();
-        return PastedText.cleaned(head);
+        return head;
     }
 
     private interface Reader<T> {

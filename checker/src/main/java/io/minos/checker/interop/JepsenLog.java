@@ -44,7 +44,16 @@ public final class JepsenLog {
     /** The first lines of a log, which may go on for long before its first event. */
     private static final Pattern PREAMBLE = Pattern.compile("(?![{#;]).{0,100}\\bINFO\\b.{0,100} jepsen\\.(?:core|cli):? (?:- )?(?:Command line|Running test|Test options|Test version).*");
 
+    /** A colour code, whose escape character may be spelled out, as by syslog, JSON or {@code cat -v}, or be lost. */
+    private static final Pattern COLOUR = Pattern.compile(
+            "(?:\\^\\[|#033|\\\\(?:033|e|x1[bB]|u001[bB])|[\\e\\x{241b}\\x{fffd}\\x{2190}])(?:\\[[0-9;]*[mK]|\\(B)"
+                    + "|\\[[0-9][0-9;]{0,20}m(?![^\"]*\"[^\"]*$)");
+
     private JepsenLog() {}
+
+    private static String withoutColours(String line) {
+        return line.indexOf('[') < 0 ? line : COLOUR.matcher(line).replaceAll("");
+    }
 
     /**
      * The spans of a run on one compare-and-set register, which a failed cas has looked at.
@@ -63,7 +72,7 @@ public final class JepsenLog {
 
     /** Whether a line of a file shows that it is such a log. */
     static boolean speaks(String line) {
-        return event(PastedText.withoutSpelledOutCodes(line)).isPresent() || PREAMBLE.matcher(line).matches();
+        return event(withoutColours(line)).isPresent() || PREAMBLE.matcher(line).matches();
     }
 
     static void read(BoundedText text, Pairs pairs) throws IOException {
@@ -71,7 +80,7 @@ public final class JepsenLog {
         long number = 0;
         List<Long> mentions = new ArrayList<>();
         for (String raw = lines.readLine(); raw != null; raw = lines.readLine()) {
-            String line = PastedText.withoutSpelledOutCodes(raw);
+            String line = withoutColours(raw);
             text.eventEnded();
             boolean cutOff = text.isCutOffIn(++number);
             if (!cutOff && line.indexOf(':') < 0 && line.indexOf('\t') < 0) continue;
@@ -114,7 +123,7 @@ public final class JepsenLog {
         if (!line.contains(":invoke") && !line.contains(":ok") && !line.contains(":fail") && !line.contains(":info")) return Optional.empty();
         try {
             for (JsonNode field : Json.MAPPER.readTree(line)) {
-                Optional<Matcher> event = field.isTextual() && !field.textValue().startsWith("{") ? event(PastedText.cleaned(field.textValue())) : Optional.empty();
+                Optional<Matcher> event = field.isTextual() && !field.textValue().startsWith("{") ? event(field.textValue()) : Optional.empty();
                 if (event.isPresent()) return event;
             }
         } catch (JsonProcessingException e) {

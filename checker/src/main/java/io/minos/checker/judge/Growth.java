@@ -68,6 +68,6 @@ final class Growth {
 
     private static long median(long[] points) {
         Arrays.sort(points);
-        return Distribution.rank(points, 50);
+        return Distribution.rank(points, 0.5);
     }
 }

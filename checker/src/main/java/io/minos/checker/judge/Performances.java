@@ -38,6 +38,6 @@ public final class Performances {
         long nanos = paced.stream().mapToLong(Operation::completedNanos).max().orElse(0) - operations.get(0).invokedNanos();
         double perSecond = nanos > 0 ? Math.round(paced.size() * SECOND * TENTHS / nanos) / TENTHS : 0;
         return new Performance(f, operations.size(), ok.size(), failed, operations.size() - ok.size() - failed, perSecond,
-                Distribution.rank(latencies, 50), Distribution.rank(latencies, 99), Distribution.rank(latencies, 100));
+                Distribution.rank(latencies, 0.5), Distribution.rank(latencies, 0.99), Distribution.rank(latencies, 1));
     }
 }

@@ -227,8 +227,8 @@ public final class SegmentedJudgement {
             long[] latencies = answered(history).filter(operation -> node.equals(operation.node()))
                     .mapToLong(SegmentedJudgement::latency).sorted().toArray();
             SegmentEnd.Usage usage = end.map(note -> note.usage().get(node)).orElse(new SegmentEnd.Usage(0, 0));
-            nodes.put(node, new Segment.Node(usage.memoryBytes(), usage.diskBytes(), Distribution.rank(latencies, 50),
-                    Distribution.rank(latencies, 99)));
+            nodes.put(node, new Segment.Node(usage.memoryBytes(), usage.diskBytes(), Distribution.rank(latencies, 0.5),
+                    Distribution.rank(latencies, 0.99)));
         }
         return nodes;
     }

@@ -1,16 +1,14 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.verdict.Performance;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 
 /** The performance of one kind of operation over the segments of a long run. Percentiles have three significant digits. */
 final class SegmentedPerformance {
-    private static final long SIGNIFICANT = 1_000;
+    private static final int SIGNIFICANT_DIGITS = 3;
 
     private final String f;
-    private final NavigableMap<Long, Long> countsByLatency = new TreeMap<>();
+    private final Histogram latencies = new Histogram(SIGNIFICANT_DIGITS);
     private long operations;
     private long ok;
     private long fail;
@@ -30,11 +28,7 @@ final class SegmentedPerformance {
     }
 
     void addLatency(long nanos) {
-        long unit = 1;
-        while (nanos / unit >= SIGNIFICANT) {
-            unit *= 10;
-        }
-        countsByLatency.merge(nanos / unit * unit, 1L, Long::sum);
+        latencies.recordValue(Math.max(0, nanos));
     }
 
     Performance over(int segments) {
@@ -43,13 +37,6 @@ final class SegmentedPerformance {
     }
 
     private long percentile(int percent) {
-        long left = (ok * percent + 99) / 100;
-        for (Map.Entry<Long, Long> latency : countsByLatency.entrySet()) {
-            left -= latency.getValue();
-            if (left <= 0) {
-                return latency.getKey();
-            }
-        }
-        return 0;
+        return Math.min(maxNanos, latencies.getValueAtPercentile(percent));
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,8 +16,8 @@ final class Components {
     private final int[] low;
     private final int[] edge;
     private final boolean[] open;
-    private final Ints path = new Ints();
-    private final Ints stack = new Ints();
+    private final IntArrayList path = new IntArrayList();
+    private final IntArrayList stack = new IntArrayList();
     private final List<int[]> found = new ArrayList<>();
     private int next = 1;
     private final int[] number;
@@ -83,7 +84,7 @@ final class Components {
     }
 
     private void close(int root) {
-        Ints members = new Ints(1);
+        IntArrayList members = new IntArrayList(1);
         int member;
         do {
             member = stack.removeLast();

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,10 +29,10 @@ final class CycleSearch {
     private final int[] cost;
     private final int[] cameBy;
     private final int[] cameFrom;
-    private final Ints touched = new Ints();
+    private final IntArrayList touched = new IntArrayList();
     /** States to go on from: those at the price the search has come to, and those that cost one more, in the order they were reached. */
-    private final Ints now = new Ints();
-    private final Ints later = new Ints();
+    private final IntArrayList now = new IntArrayList();
+    private final IntArrayList later = new IntArrayList();
 
     /**
      * @param names of the graph's nodes, in the whole graph

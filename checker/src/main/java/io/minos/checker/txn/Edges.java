@@ -1,14 +1,17 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.ByteArrayList;
+import com.carrotsearch.hppc.IntArrayList;
+
 /**
  * Edges as they are found, in columns. The first nodes are the transactions by number; further nodes stand between them, so
  * that "all of these before all of those" takes few edges.
  */
 final class Edges {
-    final Ints from = new Ints(1 << 10);
-    final Ints to = new Ints(1 << 10);
-    final Bytes kinds = new Bytes();
-    final Ints abouts = new Ints(1 << 10);
+    final IntArrayList from = new IntArrayList(1 << 10);
+    final IntArrayList to = new IntArrayList(1 << 10);
+    final ByteArrayList kinds = new ByteArrayList();
+    final IntArrayList abouts = new IntArrayList(1 << 10);
     private final long[] counts = new long[Dependency.values().length];
     private final Pace pace;
     private int nodes;
@@ -24,7 +27,7 @@ final class Edges {
         pace.step();
         from.add(source);
         to.add(target);
-        kinds.add(kind.ordinal());
+        kinds.add((byte) kind.ordinal());
         abouts.add(about);
         counts[kind.ordinal()]++;
     }

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.txn.Txns.Kind;
 import io.minos.checker.txn.Versions.Source;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ record KeyOrders(Txns txns, Versions versions, Pace pace) {
     }
 
     private void sequential(List<Touch> touches) {
-        Ints last = new Ints();
+        IntArrayList last = new IntArrayList();
         for (int i = 0; i < touches.size(); i++) {
             Touch touch = touches.get(i);
             int process = txns.process(touch.txn());

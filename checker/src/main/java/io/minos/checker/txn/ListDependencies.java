@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.txn.Txns.Kind;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class ListDependencies {
 
     static void find(Txns txns, Writes writes, ListVersions versions, BitSet happened, BitSet external, Edges edges, Pace pace) {
         ListDependencies dependencies = new ListDependencies(txns, versions, happened, edges, pace);
-        @Nullable Ints[] unread = dependencies.unread();
+        @Nullable IntArrayList[] unread = dependencies.unread();
         for (int key = 0; key < txns.keyCount(); key++) if (writes.judged(key)) dependencies.appends(key, unread[key]);
         for (int read = external.nextSetBit(0); read >= 0; read = external.nextSetBit(read + 1)) {
             pace.step();
@@ -44,23 +45,23 @@ final class ListDependencies {
     }
 
     /** The certain appends of each key that are in no read. */
-    private @Nullable Ints[] unread() {
-        @Nullable Ints[] unread = new Ints[txns.keyCount()];
+    private @Nullable IntArrayList[] unread() {
+        @Nullable IntArrayList[] unread = new IntArrayList[txns.keyCount()];
         for (int micro = 0; micro < txns.micros(); micro++) {
             pace.step();
             if (txns.kind(micro) != Kind.APPEND || !happened.get(txns.owner(micro)) || versions.place(micro) != ListVersions.UNSEEN) continue;
             int key = txns.key(micro);
-            if (unread[key] == null) unread[key] = new Ints(2);
+            if (unread[key] == null) unread[key] = new IntArrayList(2);
             unread[key].add(micro);
         }
         return unread;
     }
 
-    private void appends(int key, @Nullable Ints unread) {
+    private void appends(int key, @Nullable IntArrayList unread) {
         int list = txns.lists().main(key);
         int last = list == Lists.NONE ? NONE : chain(key, versions.writers(list));
         if (unread == null) return;
-        Ints owners = new Ints(2);
+        IntArrayList owners = new IntArrayList(2);
         for (int i = 0; i < unread.size(); i++) {
             int owner = txns.owner(unread.get(i));
             if (owners.size() > 0 && owners.get(owners.size() - 1) == owner) continue;

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ final class ListVersions {
     private final int[] agrees;
     private final int[] place;
     /** By list; asked for only where there is something to tell. */
-    private Ints @Nullable [] reads;
+    private IntArrayList @Nullable [] reads;
 
     private ListVersions(Txns txns) {
         this.txns = txns;
@@ -28,11 +29,11 @@ final class ListVersions {
         for (int list = 0; list < lists.count(); list++) {
             int key = lists.key(list);
             int main = lists.main(key);
-            Ints elements = lists.list(list);
+            IntArrayList elements = lists.list(list);
             pace.steps(elements.size());
             versions.writers[list] = new int[elements.size()];
             for (int i = 0; i < elements.size(); i++) versions.writers[list][i] = writes.of(key, elements.get(i));
-            versions.agrees[list] = list == main ? elements.size() : lists.list(main).common(elements);
+            versions.agrees[list] = list == main ? elements.size() : lists.common(main, list);
             if (list == main) versions.place(versions.writers[list]);
         }
         return versions;
@@ -77,9 +78,9 @@ final class ListVersions {
         return reads[list].get(i);
     }
 
-    private Ints[] reads() {
-        Ints[] reads = new Ints[writers.length];
-        Arrays.setAll(reads, list -> new Ints(1));
+    private IntArrayList[] reads() {
+        IntArrayList[] reads = new IntArrayList[writers.length];
+        Arrays.setAll(reads, list -> new IntArrayList(1));
         for (int micro = 0; micro < txns.micros(); micro++) if (txns.kind(micro) == Txns.Kind.READ_LIST) reads[txns.list(micro)].add(micro);
         return reads;
     }

@@ -1,6 +1,8 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -10,20 +12,20 @@ import java.util.List;
 final class Lists {
     static final int NONE = -1;
 
-    private final List<Ints> lists = new ArrayList<>();
-    private final Ints keys = new Ints();
-    private final Ints mains = new Ints();
+    private final List<IntArrayList> lists = new ArrayList<>();
+    private final IntArrayList keys = new IntArrayList();
+    private final IntArrayList mains = new IntArrayList();
 
     /** @return the list that begins with the elements */
     int add(int key, int[] elements, int length) {
         while (mains.size() <= key) mains.add(NONE);
         int main = mains.get(key);
         if (main == NONE) return newMain(key, elements, length);
-        Ints list = lists.get(main);
-        int common = list.common(elements, length);
+        IntArrayList list = lists.get(main);
+        int common = common(list, elements, length);
         if (common == length) return main;
         if (common == list.size()) {
-            list.addAll(elements, common, length);
+            list.add(elements, common, length - common);
             return main;
         }
         return length > list.size() ? newMain(key, elements, length) : newList(key, elements, length);
@@ -36,18 +38,29 @@ final class Lists {
     }
 
     private int newList(int key, int[] elements, int length) {
-        Ints list = new Ints(length);
-        list.addAll(elements, 0, length);
+        IntArrayList list = new IntArrayList(length);
+        list.add(elements, 0, length);
         lists.add(list);
         keys.add(key);
         return lists.size() - 1;
+    }
+
+    /** Returns how many elements two lists have in common at their beginnings. */
+    int common(int list, int other) {
+        return common(lists.get(list), lists.get(other).buffer, lists.get(other).size());
+    }
+
+    private static int common(IntArrayList list, int[] other, int length) {
+        int both = Math.min(list.size(), length);
+        int mismatch = Arrays.mismatch(list.buffer, 0, both, other, 0, both);
+        return mismatch < 0 ? both : mismatch;
     }
 
     int count() {
         return lists.size();
     }
 
-    Ints list(int list) {
+    IntArrayList list(int list) {
         return lists.get(list);
     }
 

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.BitSet;
 
 /**
@@ -15,7 +16,7 @@ final class OrderEdges {
 
     /** Only what was answered has anything after it in its process. */
     static void processes(Txns txns, BitSet happened, Edges edges) {
-        Ints last = new Ints();
+        IntArrayList last = new IntArrayList();
         for (int txn = happened.nextSetBit(0); txn >= 0; txn = happened.nextSetBit(txn + 1)) {
             while (last.size() <= txns.process(txn)) last.add(NOBODY);
             int before = last.get(txns.process(txn));

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.txn.Txns.Kind;
 import java.util.BitSet;
 
@@ -85,9 +86,9 @@ final class OwnView {
     private void list(int micro) {
         int key = txns.key(micro);
         pace.steps(micro - txns.first(txns.owner(micro)));
-        Ints own = new Ints();
+        IntArrayList own = new IntArrayList();
         for (int i = txns.first(txns.owner(micro)); i < micro; i++) if (txns.key(i) == key && txns.kind(i) == Kind.APPEND) own.add(txns.value(i));
-        Ints list = txns.lists().list(txns.list(micro));
+        IntArrayList list = txns.lists().list(txns.list(micro));
         int others = txns.value(micro) - own.size();
         boolean fits = others >= 0;
         for (int i = 0; fits && i < own.size(); i++) fits = list.get(others + i) == own.get(i);
@@ -102,7 +103,7 @@ final class OwnView {
         for (int i = txns.first(txns.owner(micro)); i < first; i++) if (txns.key(i) == txns.key(micro) && txns.kind(i) == Kind.APPEND) before--;
         if (before != others) return false;
         if (txns.list(first) == txns.list(micro)) return true;
-        return txns.lists().list(txns.list(first)).common(txns.lists().list(txns.list(micro))) >= others;
+        return txns.lists().common(txns.list(first), txns.list(micro)) >= others;
     }
 
     private void contradiction(int micro, int firstRead, boolean appended) {

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.txn.Txns.Kind;
 import io.minos.checker.txn.Versions.Source;
 import java.util.BitSet;
@@ -78,8 +79,8 @@ final class RegisterDependencies {
             int earlier = versions.from.get(pair);
             if (versions.source(pair) != Source.REVISION && !versions.isInitial(earlier) && happened.get(txns.owner(earlier))) follows.set(versions.to.get(pair));
         }
-        Ints[] leading = new Ints[txns.keyCount()];
-        for (int key = 0; key < leading.length; key++) leading[key] = new Ints(1);
+        IntArrayList[] leading = new IntArrayList[txns.keyCount()];
+        for (int key = 0; key < leading.length; key++) leading[key] = new IntArrayList(1);
         for (int micro = 0; micro < txns.micros(); micro++) {
             pace.step();
             if (txns.kind(micro) == Kind.WRITE && happened.get(txns.owner(micro)) && !writes.intermediate(micro) && !follows.get(micro)) leading[txns.key(micro)].add(txns.owner(micro));

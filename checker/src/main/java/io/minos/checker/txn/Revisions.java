@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntLongHashMap;
 import io.minos.checker.txn.Txns.Kind;
 import java.util.BitSet;
 import java.util.function.Function;
@@ -10,7 +11,7 @@ import java.util.function.Function;
  */
 final class Revisions {
     private final Txns txns;
-    private final Longs known = new Longs();
+    private final IntLongHashMap known = new IntLongHashMap();
     private final BitSet unreliable = new BitSet();
     private final Findings findings;
     private final Pace pace;
@@ -39,7 +40,7 @@ final class Revisions {
         boolean changes = false;
         for (int micro = txns.first(txn); micro < txns.first(txn + 1); micro++) changes |= txns.kind(micro).writes() && txns.value(micro) != Txns.NIL;
         if (!changes) return;
-        for (int micro = txns.first(txn); micro < txns.first(txn + 1); micro++) if (txns.kind(micro).writes()) known.set(micro, txns.revision(txn));
+        for (int micro = txns.first(txn); micro < txns.first(txn + 1); micro++) if (txns.kind(micro).writes()) known.put(micro, txns.revision(txn));
     }
 
     private void read(int read, Writes writes, ListVersions lists) {
@@ -50,7 +51,7 @@ final class Revisions {
         }
         if (write == Writes.NOBODY) return;
         long before = known.get(write);
-        if (before == 0) known.set(write, txns.mod(read));
+        if (before == 0) known.put(write, txns.mod(read));
         else if (before != txns.mod(read)) {
             contradiction(read, story -> story.read(read) + ", last changed at revision " + txns.mod(read) + ", but " + story.write(write) + " at revision " + before + ".");
         }

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.txn.Txns.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,7 +135,7 @@ public final class TxnNotation {
 
     private static void list(int key, String list, long mod, TxnsBuilder builder) {
         String inner = list.substring(1, list.length() - 1).strip();
-        Ints elements = new Ints();
+        IntArrayList elements = new IntArrayList();
         for (String element : inner.split("\\s+")) if (!element.isEmpty()) elements.add(Integer.parseInt(element));
         builder.readList(key, elements.toArray(), elements.size(), mod);
     }

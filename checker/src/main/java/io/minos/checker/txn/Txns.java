@@ -59,9 +59,9 @@ public final class Txns {
         this.processes = builder.processes.toArray();
         this.invoked = builder.invoked.toArray();
         this.returned = builder.returned.toArray();
-        this.outcomes = builder.outcomes.toBytes();
+        this.outcomes = builder.outcomes.toArray();
         this.revisions = builder.revisions.toArray();
-        this.kinds = builder.kinds.toBytes();
+        this.kinds = builder.kinds.toArray();
         this.keys = builder.keys.toArray();
         this.values = builder.values.toArray();
         this.listOf = builder.listOf.toArray();

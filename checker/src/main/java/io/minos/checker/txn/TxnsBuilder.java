@@ -1,5 +1,8 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.ByteArrayList;
+import com.carrotsearch.hppc.IntArrayList;
+import com.carrotsearch.hppc.LongArrayList;
 import io.minos.checker.txn.Txns.Kind;
 import io.minos.checker.txn.Txns.Outcome;
 
@@ -9,19 +12,19 @@ import io.minos.checker.txn.Txns.Outcome;
  */
 public final class TxnsBuilder {
     final Lists lists = new Lists();
-    final Longs ids = new Longs();
-    final Ints processes = new Ints();
-    final Longs invoked = new Longs();
-    final Longs returned = new Longs();
-    final Bytes outcomes = new Bytes();
-    final Longs revisions = new Longs();
-    final Ints first = new Ints();
-    final Bytes kinds = new Bytes();
-    final Ints keys = new Ints();
-    final Ints values = new Ints();
-    final Ints listOf = new Ints();
-    final Longs mods = new Longs();
-    final Ints owners = new Ints();
+    final LongArrayList ids = new LongArrayList();
+    final IntArrayList processes = new IntArrayList();
+    final LongArrayList invoked = new LongArrayList();
+    final LongArrayList returned = new LongArrayList();
+    final ByteArrayList outcomes = new ByteArrayList();
+    final LongArrayList revisions = new LongArrayList();
+    final IntArrayList first = new IntArrayList();
+    final ByteArrayList kinds = new ByteArrayList();
+    final IntArrayList keys = new IntArrayList();
+    final IntArrayList values = new IntArrayList();
+    final IntArrayList listOf = new IntArrayList();
+    final LongArrayList mods = new LongArrayList();
+    final IntArrayList owners = new IntArrayList();
     int keyCount;
 
     /**
@@ -39,8 +42,8 @@ public final class TxnsBuilder {
         processes.add(process);
         this.invoked.add(invoked);
         this.returned.add(outcome == Outcome.OK ? returned : Txns.NEVER);
-        outcomes.add(outcome.ordinal());
-        if (revision > 0) revisions.set(txn, revision);
+        outcomes.add((byte) outcome.ordinal());
+        if (revision > 0) addAt(revisions, txn, revision);
         first.add(kinds.size());
         return this;
     }
@@ -78,6 +81,12 @@ public final class TxnsBuilder {
         return outcomes.get(outcomes.size() - 1) == Outcome.OK.ordinal();
     }
 
+    /** Leaves zeros before it, so that a history without revisions takes no room for them. */
+    private static void addAt(LongArrayList column, int index, long value) {
+        column.resize(index);
+        column.add(value);
+    }
+
     private static int value(int value) {
         if (value < 0) throw new IllegalArgumentException("Values are numbers from 0 on, not " + value);
         return value;
@@ -85,8 +94,8 @@ public final class TxnsBuilder {
 
     private TxnsBuilder micro(Kind kind, int key, int value, int list, long mod) {
         if (key < 0) throw new IllegalArgumentException("Keys are numbers from 0 on, not " + key);
-        if (mod > 0) mods.set(kinds.size(), mod);
-        kinds.add(kind.ordinal());
+        if (mod > 0) addAt(mods, kinds.size(), mod);
+        kinds.add((byte) kind.ordinal());
         keys.add(key);
         values.add(value);
         if (kind == Kind.READ_LIST) {

@@ -1,5 +1,8 @@
 package io.minos.checker.txn;
 
+import com.carrotsearch.hppc.ByteArrayList;
+import com.carrotsearch.hppc.IntArrayList;
+
 /**
  * Which version of a register came before which, pair by pair, and how that is known. A version is the micro operation that
  * wrote it; a key's first, with which it is missing, has a number behind those.
@@ -20,10 +23,10 @@ final class Versions {
     private static final Source[] SOURCES = Source.values();
 
     private final Txns txns;
-    final Ints from = new Ints();
-    final Ints to = new Ints();
-    private final Bytes sources = new Bytes();
-    private final Ints by = new Ints();
+    final IntArrayList from = new IntArrayList();
+    final IntArrayList to = new IntArrayList();
+    private final ByteArrayList sources = new ByteArrayList();
+    private final IntArrayList by = new IntArrayList();
 
     Versions(Txns txns) {
         this.txns = txns;
@@ -33,7 +36,7 @@ final class Versions {
     void add(int earlier, int later, Source source, int by) {
         from.add(earlier);
         to.add(later);
-        sources.add(source.ordinal());
+        sources.add((byte) source.ordinal());
         this.by.add(by);
     }
 

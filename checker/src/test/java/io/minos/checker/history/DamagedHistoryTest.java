@@ -103,7 +103,7 @@ class DamagedHistoryTest {
         String lenient = (RUN + INVOKE + OK).replace("'3'", "3").replace("'mod':4", "'mod':'4'").replace(":9,", ":9.0,")
                 .replace("'historyVersion':1", "'historyVersion':'1'");
 
-        assertThat(read("```json\n" + lenient + "\n```\n").operations()).isEqualTo(read(RUN + INVOKE + OK).operations());
+        assertThat(read("A title\n" + lenient + "\n").operations()).isEqualTo(read(RUN + INVOKE + OK).operations());
     }
 
     @Test

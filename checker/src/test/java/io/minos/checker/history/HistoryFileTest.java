@@ -138,8 +138,8 @@ class HistoryFileTest {
     }
 
     static Stream<Function<String, byte[]>> encodings() {
-        return Stream.of(text -> ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8), text -> text.getBytes(StandardCharsets.UTF_16), text -> text.getBytes(StandardCharsets.UTF_16LE),
-                text -> text.getBytes(StandardCharsets.UTF_16BE), text -> ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE), HistoryFileTest::compressed);
+        return Stream.of(text -> ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8), text -> text.getBytes(StandardCharsets.UTF_16),
+                text -> ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE), HistoryFileTest::compressed);
     }
 
     private static byte[] compressed(String text) {

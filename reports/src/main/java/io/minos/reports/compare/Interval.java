@@ -2,6 +2,7 @@ package io.minos.reports.compare;
 
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * Where the truth lies behind a few measurements of the same thing, which noise disturbs.
@@ -28,8 +29,8 @@ public record Interval(double low, double middle, double high) {
         return Optional.of(new Interval(mean - reach, mean, mean + reach));
     }
 
-    private static double reachPerDeviation(double risk, int count) {
-        return StudentT.bound(risk, count - 1) / Math.sqrt(count);
+    static double reachPerDeviation(double risk, int count) {
+        return TDistribution.of(count - 1).inverseSurvivalProbability(risk / 2) / Math.sqrt(count);
     }
 
     double halfWidth() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.apache.commons.statistics.descriptive.Median;
 
 /** Compares the speed of a store with that of its earlier runs: each kind of operation by itself, in the same scenario. */
 record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> before, Map<String, List<Performance>> now) {
@@ -80,8 +81,7 @@ record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> befor
 
     /** Of the runs: one that the machine disturbed decides nothing. */
     private static double median(Speed speed, List<Performance> runs) {
-        double[] sorted = runs.stream().mapToDouble(speed::of).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return Median.withDefaults().evaluate(runs.stream().mapToDouble(speed::of).toArray());
     }
 
     private static String says(Speed speed, Change change, double budget) {

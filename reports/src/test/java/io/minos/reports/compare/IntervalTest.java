@@ -15,7 +15,7 @@ class IntervalTest {
     @ParameterizedTest
     @CsvSource({"0.05, 1, 12.706", "0.05, 2, 4.303", "0.05, 4, 2.776", "0.01, 4, 4.604", "0.01, 9, 3.250", "0.002, 4, 7.173", "0.002, 9, 4.297", "0.05, 30, 2.042", "0.01, 120, 2.617"})
     void the_bounds_are_those_of_the_tables(double risk, int degrees, double bound) {
-        assertThat(StudentT.bound(risk, degrees)).isCloseTo(bound, within(0.001));
+        assertThat(Interval.reachPerDeviation(risk, degrees + 1) * Math.sqrt(degrees + 1)).isCloseTo(bound, within(0.001));
     }
 
     @Test

@@ -5,17 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
-import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
@@ -24,28 +19,18 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/**
- * Parses YAML as it arrives from a chat, a wiki or an editor: in a Markdown fence, with no-break spaces, or with any
- * line ends. Lines and columns stay those of the original text.
- */
+/** Parses YAML within limits, and says where a mistake is. */
 public final class YamlSource {
     public static final int DEPTH_MAX = 50;
     public static final int VALUES_MAX = 100_000;
-    private static final Pattern ODD_SPACE = Pattern.compile("[\\u00a0\\u2000-\\u200a\\u202f\\u205f\\u3000]");
-    private static final Pattern OPENING_FENCE = Pattern.compile("\\A\\s*+(`{3,}+[\\w -]*+|~{3,}+[\\w -]*+)\\n");
-    private static final Pattern FENCE = Pattern.compile("^(```|~~~)", Pattern.MULTILINE);
-
     private final String file;
     private final Function<String, RuntimeException> failure;
-    private final String original;
-    /** Has the same length as {@link #original}. */
     private final String text;
 
     private YamlSource(String file, String yaml, Function<String, RuntimeException> failure) {
         this.failure = failure;
         this.file = file;
-        this.original = unfenced(yaml.replace("\r\n", "\n").replace('\r', '\n'));
-        this.text = ODD_SPACE.matcher(original).replaceAll(" ");
+        this.text = yaml.replace("\r\n", "\n").replace('\r', '\n');
     }
 
     /**
@@ -60,16 +45,6 @@ public final class YamlSource {
     /** Returns {@code line 5, column 12}. */
     public static String place(Mark mark) {
         return "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1);
-    }
-
-    private static String unfenced(String yaml) {
-        Matcher opening = OPENING_FENCE.matcher(yaml);
-        if (!opening.find()) {
-            return yaml;
-        }
-        String body = (yaml.substring(0, opening.start(1)) + yaml.substring(opening.end(1))).stripTrailing();
-        int lastLine = body.lastIndexOf('\n') + 1;
-        return body.substring(lastLine).strip().matches("`{3,}|~{3,}") ? body.substring(0, lastLine) : body;
     }
 
     private Optional<Node> document() {
@@ -107,11 +82,6 @@ public final class YamlSource {
 
     private RuntimeException notYaml(MarkedYAMLException e) {
         Mark mark = e.getProblemMark();
-        Matcher fence = FENCE.matcher(text);
-        if (fence.find()) {
-            return failure.apply(file + " line " + lineOf(fence.start())
-                    + ": is not YAML: it has a Markdown fence with text outside it; keep only what is inside the fence");
-        }
         String line = text.lines().skip(mark.getLine()).findFirst().orElse("");
         String why;
         if (line.substring(0, line.length() - line.stripLeading().length()).contains("\t") || e.getProblem().contains("(TAB)")) {
@@ -135,16 +105,11 @@ public final class YamlSource {
         return failure.apply(file + " " + place(mark) + ": " + why);
     }
 
-    /** The parser's events, within the limits, and with quoted strings as they were written. */
+    /** The parser's events, within the limits. */
     private final class Events implements Parser {
-        private final Parser parser = parser(text);
-        private final int @Nullable [] codePoints = text.equals(original) ? null : original.codePoints().toArray();
+        private final Parser parser = new ParserImpl(new StreamReader(new StringReader(text)), options());
         private int depth;
         private int values;
-
-        private static Parser parser(String yaml) {
-            return new ParserImpl(new StreamReader(new StringReader(yaml)), options());
-        }
 
         @Override
         public boolean checkEvent(Event.ID choice) {
@@ -169,22 +134,7 @@ public final class YamlSource {
             if (++values > VALUES_MAX) {
                 throw refusal(event.getStartMark(), "has more than " + VALUES_MAX + " values");
             }
-            return event instanceof ScalarEvent scalar ? asWritten(scalar) : event;
-        }
-
-        private Event asWritten(ScalarEvent scalar) {
-            ScalarStyle style = scalar.getScalarStyle();
-            if (codePoints == null || (style != ScalarStyle.SINGLE_QUOTED && style != ScalarStyle.DOUBLE_QUOTED)) {
-                return scalar;
-            }
-            int from = scalar.getStartMark().getIndex();
-            String written = new String(codePoints, from, scalar.getEndMark().getIndex() - from);
-            Parser again = parser(written.substring(written.indexOf(style.getChar())));
-            while (!again.checkEvent(Event.ID.Scalar)) {
-                again.getEvent();
-            }
-            return new ScalarEvent(scalar.getAnchor(), scalar.getTag(), scalar.getImplicit(),
-                    ((ScalarEvent) again.getEvent()).getValue(), scalar.getStartMark(), scalar.getEndMark(), style);
+            return event;
         }
     }
 }

@@ -77,7 +77,7 @@ record LikelyOrder(TxnTable table, boolean sessions, int width) implements Model
         int[] never = new int[table.size()];
         Arrays.fill(never, OrderCertificate.NEVER);
         var serial = new OrderCertificate(2 * order.size() + 2, never.clone(), never.clone(), never,
-                IntList.none(table.micros()));
+                IntColumns.none(table.micros()));
         for (int place = 0; place < order.size(); place++) {
             int txn = order.get(place).intValue();
             serial.snapshots[txn] = 2 * place;
@@ -91,7 +91,7 @@ record LikelyOrder(TxnTable table, boolean sessions, int width) implements Model
 
     @Override
     public IntBuffer initial() {
-        return IntBuffer.wrap(IntList.none(width));
+        return IntBuffer.wrap(IntColumns.none(width));
     }
 
     @Override

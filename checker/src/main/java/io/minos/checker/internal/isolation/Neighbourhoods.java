@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.isolation.CoreShrinker.Part;
 import io.minos.checker.linear.Budget;
@@ -63,7 +64,7 @@ final class Neighbourhoods {
     private final ReadSources sources;
     private final CoreShrinker shrinker;
     /** By key: its micro-operations. */
-    private final List<IntList> accesses = new ArrayList<>();
+    private final List<IntArrayList> accesses = new ArrayList<>();
     /** By write: its first reader. By read: the next reader of its write. */
     private final int[] readers;
     private final BitSet covered = new BitSet();
@@ -76,8 +77,8 @@ final class Neighbourhoods {
         this.budget = budget;
         sources = new ReadSources(table, rules, new StepMeter(Budget.unlimited()));
         shrinker = new CoreShrinker(table, sources, rules, windows);
-        readers = IntList.none(table.micros());
-        for (int key = 0; key < table.keyCount(); key++) accesses.add(new IntList());
+        readers = IntColumns.none(table.micros());
+        for (int key = 0; key < table.keyCount(); key++) accesses.add(new IntArrayList());
         for (int micro = 0; micro < table.micros(); micro++) {
             accesses.get(table.key(micro)).add(micro);
             int write = observed(micro);
@@ -169,7 +170,7 @@ final class Neighbourhoods {
 
     /** Returns all accesses of a rare key. Of any other, it returns a read's write or a write's readers. */
     private int[] neighbours(int micro, int size) {
-        IntList ofKey = accesses.get(table.key(micro));
+        IntArrayList ofKey = accesses.get(table.key(micro));
         if (ofKey.size() <= size) return ofKey.toArray();
         return table.kind(micro).writes()
                 ? IntStream.iterate(readers[micro], read -> read >= 0, read -> readers[read]).limit(size).toArray()

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,12 @@ final class OrderConstraints {
 
     private static final Rule[] RULES = Rule.values();
 
-    private final IntList firsts = new IntList();
-    private final IntList befores = new IntList();
-    private final IntList afters = new IntList();
-    private final IntList rules = new IntList();
-    private final IntList micros = new IntList();
-    private final IntList writes = new IntList();
+    private final IntArrayList firsts = new IntArrayList();
+    private final IntArrayList befores = new IntArrayList();
+    private final IntArrayList afters = new IntArrayList();
+    private final IntArrayList rules = new IntArrayList();
+    private final IntArrayList micros = new IntArrayList();
+    private final IntArrayList writes = new IntArrayList();
     private final Map<Integer, List<Integer>> paths = new HashMap<>();
 
     /**
@@ -76,7 +77,7 @@ final class OrderConstraints {
     }
 
     void reserve(int more) {
-        for (IntList column : List.of(firsts, befores, afters, rules, micros, writes)) column.reserve(more);
+        for (IntArrayList column : List.of(firsts, befores, afters, rules, micros, writes)) column.ensureCapacity(column.size() + more);
     }
 
     int size() {

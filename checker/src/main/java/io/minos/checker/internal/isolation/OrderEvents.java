@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.LossWindows.Window;
 import io.minos.checker.internal.isolation.IsolationRules.Order;
@@ -39,8 +40,8 @@ final class OrderEvents {
     final int beforeFinalReads;
 
     private final List<Window> windows;
-    private final IntList kinds = new IntList();
-    private final IntList subjects = new IntList();
+    private final IntArrayList kinds = new IntArrayList();
+    private final IntArrayList subjects = new IntArrayList();
     private final int[] starts;
     private final int[] losses;
     private final int[] points;
@@ -59,9 +60,9 @@ final class OrderEvents {
         this.windows = windows.all();
         sources = new ReadSources(table, rules, meter);
         starts = new int[table.size()];
-        losses = IntList.none(table.size());
-        points = IntList.none(table.micros());
-        joins = IntList.none(table.size());
+        losses = IntColumns.none(table.size());
+        points = IntColumns.none(table.micros());
+        joins = IntColumns.none(table.size());
         for (int txn = 0; txn < table.size(); txn++) add(Kind.COMMIT, txn);
         end = add(Kind.END, -1);
         beforeFinalReads = txns().anyMatch(table::isFinalRead) ? add(Kind.FINAL, -1) : -1;
@@ -96,7 +97,7 @@ final class OrderEvents {
 
     private int add(Kind kind, int subject) {
         subjects.add(subject);
-        return kinds.add(kind.ordinal());
+        return IntColumns.append(kinds, kind.ordinal());
     }
 
     private void precedes(Rule rule, int before, int after) {
@@ -203,7 +204,7 @@ final class OrderEvents {
             constraints.require(Rule.LIST_ORDER, sources.readOf(sequence), earlier, sources.owner(earlier),
                     sources.owner(sources.lastInstall(sequence)));
         }
-        int[] longest = IntList.none(table.keyCount());
+        int[] longest = IntColumns.none(table.keyCount());
         listReads().forEach(read -> {
             int known = longest[table.key(read)];
             if (known < 0 || sources.length(sources.source(read)) > sources.length(sources.source(known))) {

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.facts.LossWindows.Window;
 import io.minos.checker.internal.isolation.IsolationRules.Order;
 import io.minos.checker.internal.isolation.IsolationRules.Reads;
@@ -42,11 +43,11 @@ final class OrderReplay {
         this.order = order;
         ranks = new int[order.length];
         for (int rank = 0; rank < order.length; rank++) ranks[order[rank]] = rank;
-        lastInstalls = IntList.none(table.keyCount());
-        firstInstalls = IntList.none(table.keyCount());
+        lastInstalls = IntColumns.none(table.keyCount());
+        firstInstalls = IntColumns.none(table.keyCount());
         installCounts = new int[table.keyCount()];
         earlierInstalls = new int[table.micros()];
-        laterInstalls = IntList.none(table.micros());
+        laterInstalls = IntColumns.none(table.micros());
         // Reads and writes never share a number, so they can share these arrays.
         installsAtPoint = earlierInstalls;
         observedInstalls = laterInstalls;
@@ -111,7 +112,7 @@ final class OrderReplay {
         }
         for (int i = 0; i < MISSED_WRITES_MAX && !sources.explains(install, read); i++) {
             OrderConstraints constraint = missed(read, install);
-            IntList candidates = sources.candidates(read);
+            IntArrayList candidates = sources.candidates(read);
             boolean anyOverwritten = false;
             for (int c = 0; c < candidates.size(); c++) {
                 int writer = sources.owner(candidates.get(c));
@@ -143,7 +144,7 @@ final class OrderReplay {
         int sequence = sources.source(read);
         int key = table.key(read);
         if (!events.isLossy(key) && installCounts[key] == sources.length(sequence)) return;
-        var missed = new IntList();
+        var missed = new IntArrayList();
         for (int install = installsAtPoint[read]; install >= 0; install = earlierInstalls[install]) {
             meter.steps(1);
             int writer = sources.owner(install);
@@ -217,7 +218,7 @@ final class OrderReplay {
         int[] commits = new int[table.size()];
         int[] losses = new int[table.size()];
         int[] snapshots = new int[table.size()];
-        int[] points = IntList.none(table.micros());
+        int[] points = IntColumns.none(table.micros());
         Arrays.setAll(commits, txn -> commits(txn) ? 2 * ranks[txn] + 1 : OrderCertificate.NEVER);
         Arrays.setAll(snapshots, txn -> commits(txn) ? 2 * ranks[events.start(txn)] : OrderCertificate.NEVER);
         Arrays.setAll(losses, txn -> events.loss(txn) >= 0 && precedes(events.loss(txn), events.end)

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.linear.PairMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,23 +27,23 @@ final class OrderSolver {
 
     /** The literal 2v puts the lower node of variable v first, and 2v + 1 the higher. */
     private final PairMap variables = new PairMap(0);
-    private final IntList firstNodes = new IntList();
+    private final IntArrayList firstNodes = new IntArrayList();
     /** By variable: the literal that is true or -1, its decision level, and the clause that implied it. */
-    private final IntList assigned = new IntList();
-    private final IntList levels = new IntList();
-    private final IntList reasons = new IntList();
-    private final List<IntList> watchers = new ArrayList<>();
+    private final IntArrayList assigned = new IntArrayList();
+    private final IntArrayList levels = new IntArrayList();
+    private final IntArrayList reasons = new IntArrayList();
+    private final List<IntArrayList> watchers = new ArrayList<>();
     private final List<int[]> clauses = new ArrayList<>();
     /** By clause: the clauses that it follows from, and the complements of such constraints. */
     private final List<int[]> premises = new ArrayList<>();
-    private final @Nullable IntList[] clausesOfNode;
+    private final @Nullable IntArrayList[] clausesOfNode;
     /** The given clauses that the order may violate. */
-    private final IntList suspects = new IntList();
+    private final IntArrayList suspects = new IntArrayList();
     private final BitSet isSuspect = new BitSet();
     private final BitSet seen = new BitSet();
-    private final IntList trail = new IntList();
-    private final IntList trailSizes = new IntList();
-    private final IntList edgeCounts = new IntList();
+    private final IntArrayList trail = new IntArrayList();
+    private final IntArrayList trailSizes = new IntArrayList();
+    private final IntArrayList edgeCounts = new IntArrayList();
     private int propagated;
     private int contradiction = NO_CLAUSE;
 
@@ -52,7 +53,7 @@ final class OrderSolver {
         this.isLastResort = isLastResort;
         this.meter = meter;
         graph = new OrderedGraph(priorities, meter);
-        clausesOfNode = new IntList[priorities.length];
+        clausesOfNode = new IntArrayList[priorities.length];
     }
 
     /** Returns an order that satisfies all constraints so far, or null if none does. */
@@ -76,7 +77,7 @@ final class OrderSolver {
     int[] core() {
         var core = new BitSet();
         var visited = new BitSet();
-        var open = new IntList();
+        var open = new IntArrayList();
         open.add(contradiction);
         while (!open.isEmpty()) {
             int premise = open.removeLast();
@@ -94,7 +95,7 @@ final class OrderSolver {
     private void takeConstraints() {
         int first = constraintsTaken;
         constraintsTaken = constraints.size();
-        var edges = new IntList(constraintsTaken - first);
+        var edges = new IntArrayList(constraintsTaken - first);
         graph.reserve(constraintsTaken - first);
         for (int constraint = first; constraint < constraintsTaken; constraint++) {
             if (constraints.alternatives(constraint) == 1) edges.add(constraint);
@@ -108,7 +109,7 @@ final class OrderSolver {
                 graph.add(constraints.before(edge, 0), constraints.after(edge, 0), ~edge);
                 continue;
             }
-            IntList path = graph.insert(constraints.before(edge, 0), constraints.after(edge, 0), ~edge, this::suspect);
+            IntArrayList path = graph.insert(constraints.before(edge, 0), constraints.after(edge, 0), ~edge, this::suspect);
             if (path != null) {
                 path.add(~edge);
                 contradiction = clauseAgainst(path);
@@ -116,7 +117,7 @@ final class OrderSolver {
         }
         if (inserts || contradiction != NO_CLAUSE) return;
         sorted = true;
-        IntList cycle = graph.sort();
+        IntArrayList cycle = graph.sort();
         if (cycle != null) contradiction = clauseAgainst(cycle);
         for (int node = 0; node < clausesOfNode.length; node++) suspect(node);
     }
@@ -133,8 +134,8 @@ final class OrderSolver {
         else if (assigned.get(literals[0] >> 1) < 0) assign(literals[0], clause);
         for (int literal : literals) {
             for (int node : new int[] {before(literal), after(literal)}) {
-                if (clausesOfNode[node] == null) clausesOfNode[node] = new IntList();
-                if (clausesOfNode[node].isEmpty() || clausesOfNode[node].last() != clause) clausesOfNode[node].add(clause);
+                if (clausesOfNode[node] == null) clausesOfNode[node] = new IntArrayList();
+                if (clausesOfNode[node].isEmpty() || IntColumns.last(clausesOfNode[node]) != clause) clausesOfNode[node].add(clause);
             }
         }
         isSuspect.set(clause);
@@ -147,14 +148,14 @@ final class OrderSolver {
         int variable = variables.get(low, high);
         if (variable < 0) {
             meter.keep(20);
-            variable = assigned.add(-1);
+            variable = IntColumns.append(assigned, -1);
             variables.put(low, high, variable);
             levels.add(0);
             reasons.add(NO_CLAUSE);
             firstNodes.add(low);
             firstNodes.add(high);
-            watchers.add(new IntList());
-            watchers.add(new IntList());
+            watchers.add(new IntArrayList());
+            watchers.add(new IntArrayList());
         }
         return 2 * variable + (before == low ? 0 : 1);
     }
@@ -184,7 +185,7 @@ final class OrderSolver {
     }
 
     /** The tag of an edge is its literal, or the complement of its constraint. */
-    private int clauseAgainst(IntList cycle) {
+    private int clauseAgainst(IntArrayList cycle) {
         int[] tags = cycle.toArray();
         return store(Arrays.stream(tags).filter(tag -> tag >= 0).map(literal -> literal ^ 1).toArray(),
                 Arrays.stream(tags).filter(tag -> tag < 0).toArray());
@@ -198,7 +199,7 @@ final class OrderSolver {
     }
 
     private void suspect(int node) {
-        IntList affected = clausesOfNode[node];
+        IntArrayList affected = clausesOfNode[node];
         for (int i = 0; affected != null && i < affected.size(); i++) {
             if (isSuspect.get(affected.get(i))) continue;
             isSuspect.set(affected.get(i));
@@ -210,7 +211,7 @@ final class OrderSolver {
     private int propagate() {
         while (propagated < trail.size()) {
             int literal = trail.get(propagated++);
-            IntList path = graph.insert(before(literal), after(literal), literal, this::suspect);
+            IntArrayList path = graph.insert(before(literal), after(literal), literal, this::suspect);
             if (path != null) {
                 path.add(literal);
                 return clauseAgainst(path);
@@ -222,7 +223,7 @@ final class OrderSolver {
     }
 
     private int visitWatchers(int falsified) {
-        IntList watching = watchers.get(falsified);
+        IntArrayList watching = watchers.get(falsified);
         meter.steps(1 + watching.size());
         for (int i = watching.size() - 1; i >= 0; i--) {
             int clause = watching.get(i);
@@ -234,7 +235,7 @@ final class OrderSolver {
             if (other < literals.length) {
                 swap(literals, 1, other);
                 watchers.get(literals[1]).add(clause);
-                watching.set(i, watching.last());
+                watching.set(i, IntColumns.last(watching));
                 watching.removeLast();
             } else if (isFalse(literals[0])) {
                 return clause;
@@ -248,7 +249,7 @@ final class OrderSolver {
     /** Satisfies a violated clause by its smallest move. Returns false if the order violates no clause. */
     private boolean decide() {
         while (!suspects.isEmpty()) {
-            int[] literals = clauses.get(suspects.last());
+            int[] literals = clauses.get(IntColumns.last(suspects));
             meter.steps(literals.length);
             int best = -1;
             boolean holds = false;
@@ -273,8 +274,8 @@ final class OrderSolver {
 
     /** Learns the clause of the first unique implication point, and returns to the level where it implies a literal. */
     private void learn(int conflict) {
-        var learned = new IntList();
-        var from = new IntList();
+        var learned = new IntArrayList();
+        var from = new IntArrayList();
         learned.add(-1);
         int open = 0;
         int at = trail.size();

@@ -2,6 +2,7 @@ package io.minos.checker.internal.isolation;
 
 import static io.minos.checker.internal.isolation.OrderCertificate.NEVER;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.isolation.IsolationRules.Order;
 import io.minos.checker.internal.isolation.IsolationRules.Reads;
@@ -27,9 +28,9 @@ final class OrderVerifier {
      * @param values a list's version is -1 if no read shows it
      * @param latest of the transactions that the state shows, the one that was invoked last
      */
-    record KeyStates(IntList writes, IntList values, IntList latest, IntList befores) {
+    record KeyStates(IntArrayList writes, IntArrayList values, IntArrayList latest, IntArrayList befores) {
         KeyStates(int expected) {
-            this(new IntList(expected), new IntList(expected), new IntList(expected), new IntList(expected));
+            this(new IntArrayList(expected), new IntArrayList(expected), new IntArrayList(expected), new IntArrayList(expected));
         }
     }
 
@@ -53,13 +54,13 @@ final class OrderVerifier {
         this.order = order;
         this.meter = meter;
         all = new KeyStates(table.writeCount());
-        states = IntList.none(table.keyCount());
-        observed = IntList.none(table.micros());
-        lastCommits = IntList.none(table.keyCount());
+        states = IntColumns.none(table.keyCount());
+        observed = IntColumns.none(table.micros());
+        lastCommits = IntColumns.none(table.keyCount());
         owners = table.owners();
         earlierWrites = new SparseInts(table.micros());
         lastWrites = new int[table.micros()];
-        int[] writes = IntList.none(table.keyCount());
+        int[] writes = IntColumns.none(table.keyCount());
         for (int txn = 0; txn < table.size(); txn++) {
             int first = table.firstMicro(txn);
             for (int micro = first; micro < table.endMicro(txn); micro++) {
@@ -106,7 +107,7 @@ final class OrderVerifier {
     private void checkOrders() {
         int[] timed = rules.order() == Order.REAL_TIME ? txns().filter(table::ok).toArray() : new int[0];
         long[] completions = IntStream.of(timed).mapToLong(table::completed).sorted().distinct().toArray();
-        int[] latestCommits = IntList.none(completions.length + 1);
+        int[] latestCommits = IntColumns.none(completions.length + 1);
         IntStream.of(timed).forEach(txn -> {
             int at = Arrays.binarySearch(completions, table.completed(txn)) + 1;
             latestCommits[at] = Math.max(latestCommits[at], order.commits[txn]);
@@ -149,8 +150,8 @@ final class OrderVerifier {
 
     /** Returns the transactions in the order of their commits. */
     private int[] replay() {
-        int[] changes = IntList.none(order.endTime);
-        int[] firstReads = IntList.none(order.endTime);
+        int[] changes = IntColumns.none(order.endTime);
+        int[] firstReads = IntColumns.none(order.endTime);
         int[] nextReads = new int[table.micros()];
         for (int[] times : List.of(order.commits, order.losses)) {
             for (int txn = 0; txn < times.length; txn++) {
@@ -164,7 +165,7 @@ final class OrderVerifier {
             nextReads[read] = firstReads[order.points[read]];
             firstReads[order.points[read]] = read;
         }
-        var commits = new IntList();
+        var commits = new IntArrayList();
         for (int time = 0; time < order.endTime; time++) {
             meter.steps(4);
             for (int read = firstReads[time]; read >= 0; read = nextReads[read]) observed[read] = states[table.key(read)];
@@ -213,7 +214,7 @@ final class OrderVerifier {
         all.values().add(appends ? withAppends(before, last) : table.value(last));
         all.latest().add(table.invoked(earlier) > table.invoked(owners[last]) ? earlier : owners[last]);
         all.befores().add(before);
-        return all.writes().add(last);
+        return IntColumns.append(all.writes(), last);
     }
 
     private int writer(int state) {
@@ -234,7 +235,7 @@ final class OrderVerifier {
     }
 
     private void undo(int txn, int key) {
-        var later = new IntList();
+        var later = new IntArrayList();
         int state = states[key];
         for (; state >= 0 && order.commits[writer(state)] >= order.commits[txn]; state = all.befores().get(state)) {
             if (writer(state) != txn) later.add(all.writes().get(state));

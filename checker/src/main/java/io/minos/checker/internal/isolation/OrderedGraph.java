@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ final class OrderedGraph {
 
     private final int nodes;
     private final StepMeter meter;
-    private final IntList tags = new IntList();
+    private final IntArrayList tags = new IntArrayList();
     private final Direction forward;
     private final Direction backward;
     /** The order is a linked list between two sentinels, and the labels grow along it. */
@@ -28,18 +29,18 @@ final class OrderedGraph {
 
     /** The edges as seen from one of their ends, and the state of a breadth-first search along them. */
     private final class Direction {
-        private final int[] heads = IntList.none(nodes);
-        private final IntList links = new IntList();
-        private final IntList targets = new IntList();
+        private final int[] heads = IntColumns.none(nodes);
+        private final IntArrayList links = new IntArrayList();
+        private final IntArrayList targets = new IntArrayList();
         private final int[] visits = new int[nodes];
         private final int[] arrivals = new int[nodes];
-        private final IntList reached = new IntList();
+        private final IntArrayList reached = new IntArrayList();
         private int expanded;
         private int edge;
 
         void add(int node, int target) {
             targets.add(target);
-            heads[node] = links.add(heads[node]);
+            heads[node] = IntColumns.append(links, heads[node]);
         }
 
         void start(int node) {
@@ -63,7 +64,7 @@ final class OrderedGraph {
             return current;
         }
 
-        void trace(int node, Direction opposite, IntList path) {
+        void trace(int node, Direction opposite, IntArrayList path) {
             for (int at = node; arrivals[at] >= 0; at = opposite.targets.get(arrivals[at])) {
                 path.add(tags.get(arrivals[at]));
             }
@@ -102,8 +103,8 @@ final class OrderedGraph {
     }
 
     void reserve(int edges) {
-        for (IntList column : List.of(tags, forward.links, forward.targets, backward.links, backward.targets)) {
-            column.reserve(edges);
+        for (IntArrayList column : List.of(tags, forward.links, forward.targets, backward.links, backward.targets)) {
+            column.ensureCapacity(column.size() + edges);
         }
     }
 
@@ -125,7 +126,7 @@ final class OrderedGraph {
     }
 
     /** Orders all nodes, as much like before as the edges allow. Returns the tags of a cycle, or null without one. */
-    @Nullable IntList sort() {
+    @Nullable IntArrayList sort() {
         int[] waiting = new int[nodes];
         for (int edge = 0; edge < edges(); edge++) waiting[forward.targets.get(edge)]++;
         var ready = new PriorityQueue<Integer>(
@@ -159,7 +160,7 @@ final class OrderedGraph {
     }
 
     /** Every node that still waits has a waiting predecessor, so a walk backward ends on a cycle. */
-    private IntList cycleAmong(int[] waiting) {
+    private IntArrayList cycleAmong(int[] waiting) {
         int node = 0;
         while (waiting[node] == 0) node++;
         search++;
@@ -174,7 +175,7 @@ final class OrderedGraph {
         for (; forward.targets.get(edge) != node; edge = forward.step()) {
             if (forward.visits[forward.targets.get(edge)] != search) forward.reach(forward.targets.get(edge), edge);
         }
-        var cycle = new IntList();
+        var cycle = new IntArrayList();
         cycle.add(tags.get(edge));
         forward.trace(backward.targets.get(edge), backward, cycle);
         return cycle;
@@ -186,7 +187,7 @@ final class OrderedGraph {
      * @param onMove learns of each node that moves
      * @return the tags of the cycle's other edges, or null if the edge was added
      */
-    @Nullable IntList insert(int from, int to, int tag, IntConsumer onMove) {
+    @Nullable IntArrayList insert(int from, int to, int tag, IntConsumer onMove) {
         if (!precedes(from, to)) {
             search++;
             forward.start(to);
@@ -208,15 +209,15 @@ final class OrderedGraph {
         return null;
     }
 
-    private IntList pathThrough(int node) {
-        var path = new IntList();
+    private IntArrayList pathThrough(int node) {
+        var path = new IntArrayList();
         forward.trace(node, backward, path);
         backward.trace(node, forward, path);
         return path;
     }
 
     /** Moves the nodes directly after {@code after} or, if that is -1, directly before {@code before}. */
-    private void move(IntList nodesToMove, int after, int before, IntConsumer onMove) {
+    private void move(IntArrayList nodesToMove, int after, int before, IntConsumer onMove) {
         int[] moved = Arrays.stream(nodesToMove.toArray()).boxed().sorted(Comparator.comparingLong(node -> labels[node]))
                 .mapToInt(Integer::intValue).toArray();
         for (int node : moved) link(previous[node], next[node]);

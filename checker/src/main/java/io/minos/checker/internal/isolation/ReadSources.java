@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.isolation.TxnTable.Micro;
 import io.minos.checker.linear.PairMap;
 import io.minos.checker.txn.Txns;
@@ -58,16 +59,16 @@ final class ReadSources {
     private final int[] firstInstalls;
     private final int[] nextInstalls;
     private final int[] sources;
-    private final IntList scratch = new IntList();
+    private final IntArrayList scratch = new IntArrayList();
     private final BitSet external = new BitSet();
     private final BitSet replacing = new BitSet();
     private final BitSet possible = new BitSet();
     private final BitSet committed = new BitSet();
     private final PairMap witnesses = new PairMap(0);
-    private final IntList sequenceParents = new IntList();
-    private final IntList sequenceInstalls = new IntList();
-    private final IntList sequenceLengths = new IntList();
-    private final IntList sequenceReads = new IntList();
+    private final IntArrayList sequenceParents = new IntArrayList();
+    private final IntArrayList sequenceInstalls = new IntArrayList();
+    private final IntArrayList sequenceLengths = new IntArrayList();
+    private final IntArrayList sequenceReads = new IntArrayList();
     private final PairMap sequences = new PairMap(0);
     /** By twice the version, plus 1 for a dirty read: its sequence, and its write that was invoked last. */
     private final int[] resolved;
@@ -86,10 +87,10 @@ final class ReadSources {
         sources = new int[table.micros()];
         // Reads and writes never share a number, so they can share this array.
         nextInstalls = sources;
-        firstInstalls = IntList.none(table.keyCount());
+        firstInstalls = IntColumns.none(table.keyCount());
         writesByValue = new WritesByValue(table);
-        resolved = IntList.none(2 * table.versions());
-        latestWrites = IntList.none(2 * table.versions());
+        resolved = IntColumns.none(2 * table.versions());
+        latestWrites = IntColumns.none(2 * table.versions());
         addSequence(-1, -1, -1);
         indexWrites();
         for (int micro = 0; micro < table.micros(); micro++) {
@@ -100,8 +101,8 @@ final class ReadSources {
     }
 
     private void indexWrites() {
-        int[] lastWrites = IntList.none(table.keyCount());
-        int[] laterWrites = IntList.none(table.keyCount());
+        int[] lastWrites = IntColumns.none(table.keyCount());
+        int[] laterWrites = IntColumns.none(table.keyCount());
         var lists = new BitSet();
         var registers = new BitSet();
         for (int txn = 0; txn < table.size(); txn++) {
@@ -142,7 +143,7 @@ final class ReadSources {
             }
         } else {
             external.set(read);
-            IntList candidates = candidates(read, scratch);
+            IntArrayList candidates = candidates(read, scratch);
             for (int i = 0; i < candidates.size(); i++) possible.set(owners[candidates.get(i)]);
             boolean initial = matches(read, Txns.NIL);
             if (candidates.isEmpty() && !initial && table.ok(reader)) throw unexplained(read);
@@ -269,13 +270,13 @@ final class ReadSources {
         sequenceLengths.add(parent < 0 ? 0 : sequenceLengths.get(parent) + 1);
         sequenceInstalls.add(install);
         sequenceReads.add(read);
-        return sequenceParents.add(parent);
+        return IntColumns.append(sequenceParents, parent);
     }
 
     /** An indeterminate transaction has committed if a committed one can have read from no other. */
     private void findCommitted() {
         for (int txn = 0; txn < table.size(); txn++) if (table.ok(txn)) committed.set(txn);
-        var open = new IntList();
+        var open = new IntArrayList();
         possible.andNot(committed);
         if (!possible.isEmpty()) committed.stream().forEach(open::add);
         while (!open.isEmpty()) {
@@ -292,11 +293,11 @@ final class ReadSources {
     }
 
     /** Returns the installs that can explain the read of a register. */
-    IntList candidates(int read) {
-        return candidates(read, new IntList());
+    IntArrayList candidates(int read) {
+        return candidates(read, new IntArrayList());
     }
 
-    private IntList candidates(int read, IntList candidates) {
+    private IntArrayList candidates(int read, IntArrayList candidates) {
         candidates.clear();
         boolean byValue = table.kind(read) == Micro.READ;
         int write = byValue ? writesByValue.get(table.key(read), table.value(read)) : firstInstalls[table.key(read)];

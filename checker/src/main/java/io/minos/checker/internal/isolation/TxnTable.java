@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.linear.PairMap;
 import io.minos.checker.txn.Names;
 import io.minos.checker.txn.Txns;
@@ -35,14 +36,14 @@ public final class TxnTable {
     private long[] ids = new long[8];
     private long[] invoked = new long[8];
     private long[] completed = new long[8];
-    private final IntList processes = new IntList();
-    private final IntList firstMicros = new IntList();
+    private final IntArrayList processes = new IntArrayList();
+    private final IntArrayList firstMicros = new IntArrayList();
     private final BitSet ok = new BitSet();
     private final BitSet failed = new BitSet();
     private final BitSet besides = new BitSet();
     private final BitSet loners = new BitSet();
-    private final IntList predecessors = new IntList();
-    private final IntList siblings = new IntList();
+    private final IntArrayList predecessors = new IntArrayList();
+    private final IntArrayList siblings = new IntArrayList();
     private final BitSet finalReads = new BitSet();
     private final BitSet finalStates = new BitSet();
     private byte[] kinds = new byte[8];
@@ -51,9 +52,9 @@ public final class TxnTable {
     private int[] owners = new int[8];
     private int micros;
     private int writeCount;
-    private final IntList parents = new IntList();
-    private final IntList elements = new IntList();
-    private final IntList versionKeys = new IntList();
+    private final IntArrayList parents = new IntArrayList();
+    private final IntArrayList elements = new IntArrayList();
+    private final IntArrayList versionKeys = new IntArrayList();
     private final PairMap children = new PairMap(0);
     private int keyCount;
     private int processCount;
@@ -108,7 +109,7 @@ public final class TxnTable {
 
         @Override
         public void begin(long id, int process, long invoked, long completed, boolean ok, boolean failed) {
-            int txn = table.processes.add(process);
+            int txn = IntColumns.append(table.processes, process);
             if (txn == table.ids.length) {
                 table.ids = Arrays.copyOf(table.ids, 2 * txn);
                 table.invoked = Arrays.copyOf(table.invoked, 2 * txn);
@@ -135,8 +136,8 @@ public final class TxnTable {
             table.ids = new long[txns + 1];
             table.invoked = new long[txns + 1];
             table.completed = new long[txns + 1];
-            for (IntList column : List.of(table.processes, table.firstMicros, table.predecessors, table.siblings)) {
-                column.reserve(txns);
+            for (IntArrayList column : List.of(table.processes, table.firstMicros, table.predecessors, table.siblings)) {
+                column.ensureCapacity(column.size() + txns);
             }
         }
 
@@ -169,7 +170,7 @@ public final class TxnTable {
             table.elements.add(element);
             table.versionKeys.add(key);
             table.children.put(version == EMPTY ? ~key : version, element, table.parents.size());
-            return table.parents.add(version);
+            return IntColumns.append(table.parents, version);
         }
 
         @Override
@@ -226,8 +227,8 @@ public final class TxnTable {
         }
 
         public TxnTable build() {
-            int[] last = IntList.none(table.processCount);
-            int[] beforeGroup = IntList.none(table.processCount);
+            int[] last = IntColumns.none(table.processCount);
+            int[] beforeGroup = IntColumns.none(table.processCount);
             for (int txn = 0; txn < table.size(); txn++) {
                 int process = table.process(txn);
                 if (!table.besides.get(txn) && !table.loners.get(txn)) beforeGroup[process] = last[process];

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.isolation.IsolationRules.Reads;
 import io.minos.checker.internal.isolation.OrderConstraints.Rule;
 import io.minos.checker.internal.isolation.TxnTable.Micro;
@@ -25,17 +26,17 @@ final class VisibilityGraph {
     private final StepMeter meter;
     private final boolean transitive;
     /** A node's edges lead to lower nodes. */
-    private final IntList firstEdges = new IntList();
-    private final IntList edges = new IntList();
-    private final IntList tags = new IntList();
+    private final IntArrayList firstEdges = new IntArrayList();
+    private final IntArrayList edges = new IntArrayList();
+    private final IntArrayList tags = new IntArrayList();
     private final int[] txnNodes;
     private final int[] sessionNodes;
     private final BitSet joined = new BitSet();
     private final int[] sequenceNodes;
     private final int[] writerNodes;
-    private final IntList staleReads = new IntList();
-    private final IntList staleReadNodes = new IntList();
-    private final IntList seen = new IntList();
+    private final IntArrayList staleReads = new IntArrayList();
+    private final IntArrayList staleReadNodes = new IntArrayList();
+    private final IntArrayList seen = new IntArrayList();
     private long[] masks = new long[0];
     private int[] arrivals = new int[0];
 
@@ -46,10 +47,10 @@ final class VisibilityGraph {
         this.sources = events.sources;
         this.meter = meter;
         transitive = events.rules.reads() == Reads.CAUSAL;
-        txnNodes = IntList.none(table.size());
-        sessionNodes = IntList.none(table.size());
-        sequenceNodes = IntList.none(sources.sequences());
-        writerNodes = IntList.none(table.keyCount());
+        txnNodes = IntColumns.none(table.size());
+        sessionNodes = IntColumns.none(table.size());
+        sequenceNodes = IntColumns.none(sources.sequences());
+        writerNodes = IntColumns.none(table.keyCount());
     }
 
     /** Adds a constraint for each read that misses a write which it must see. */
@@ -57,7 +58,7 @@ final class VisibilityGraph {
         for (int txn : replay.commits()) add(txn);
         firstEdges.add(edges.size());
         masks = new long[tags.size()];
-        arrivals = IntList.none(tags.size());
+        arrivals = IntColumns.none(tags.size());
         long[] readsOfKey = new long[table.keyCount()];
         for (int first = 0; first < staleReads.size(); first += Long.SIZE) {
             checkBatch(first, Math.min(Long.SIZE, staleReads.size() - first), readsOfKey);
@@ -68,7 +69,7 @@ final class VisibilityGraph {
         firstEdges.add(edges.size());
         if (one >= 0) edges.add(one);
         if (other >= 0) edges.add(other);
-        return tags.add(tag);
+        return IntColumns.append(tags, tag);
     }
 
     private int nodeOfSeen(int tag) {
@@ -129,7 +130,7 @@ final class VisibilityGraph {
     }
 
     private int sequenceNode(int sequence) {
-        var missing = new IntList();
+        var missing = new IntArrayList();
         for (int at = sequence; at != ReadSources.EMPTY && sequenceNodes[at] < 0; at = sources.parent(at)) missing.add(at);
         while (!missing.isEmpty()) {
             int at = missing.removeLast();
@@ -185,7 +186,7 @@ final class VisibilityGraph {
         List<Integer> through = new ArrayList<>();
         int later = sources.owner(read);
         boolean byWrites = false;
-        IntList path = path(start, txnNodes[writer]);
+        IntArrayList path = path(start, txnNodes[writer]);
         while (!path.isEmpty()) {
             int tag = tags.get(path.removeLast());
             if (tag <= AMBIGUOUS_READ) unlessOtherSource(AMBIGUOUS_READ - tag, constraint);
@@ -203,7 +204,7 @@ final class VisibilityGraph {
         int point = events.point(read);
         int source = sources.owner(replay.observed(read));
         constraint.or(point, source).or(events.loss(source), point);
-        IntList candidates = sources.candidates(read);
+        IntArrayList candidates = sources.candidates(read);
         for (int i = 0; i < candidates.size(); i++) {
             int other = sources.owner(candidates.get(i));
             if (replay.precedes(other, source)) constraint.or(source, other);
@@ -213,8 +214,8 @@ final class VisibilityGraph {
     }
 
     /** Returns the nodes of a shortest path, from the target back to the one after the start. */
-    private IntList path(int start, int target) {
-        var reached = new IntList();
+    private IntArrayList path(int start, int target) {
+        var reached = new IntArrayList();
         reached.add(start);
         for (int i = 0; arrivals[target] < 0; i++) {
             int node = reached.get(i);
@@ -225,7 +226,7 @@ final class VisibilityGraph {
             }
         }
         meter.steps(reached.size());
-        var path = new IntList();
+        var path = new IntArrayList();
         for (int node = target; node != start; node = arrivals[node]) path.add(node);
         while (!reached.isEmpty()) arrivals[reached.removeLast()] = -1;
         return path;

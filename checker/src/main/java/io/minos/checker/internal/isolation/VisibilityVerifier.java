@@ -1,5 +1,6 @@
 package io.minos.checker.internal.isolation;
 
+import com.carrotsearch.hppc.IntArrayList;
 import io.minos.checker.internal.isolation.IsolationRules.Order;
 import io.minos.checker.internal.isolation.IsolationRules.Reads;
 import io.minos.checker.internal.isolation.OrderVerifier.KeyStates;
@@ -20,23 +21,23 @@ final class VisibilityVerifier {
     private final KeyStates states;
     /** By state of a list: the set that its reader must see. */
     private final int[] listNodes;
-    private final IntList lefts = new IntList();
-    private final IntList rights = new IntList();
+    private final IntArrayList lefts = new IntArrayList();
+    private final IntArrayList rights = new IntArrayList();
     /** By place in the order of commits: the set of that transaction alone, and the end of its nodes. */
-    private final IntList singletons = new IntList();
-    private final IntList nodeEnds = new IntList();
+    private final IntArrayList singletons = new IntArrayList();
+    private final IntArrayList nodeEnds = new IntArrayList();
     /** By read: what it must see. */
     private final int[] sights;
 
     VisibilityVerifier(TxnTable table, IsolationRules rules, OrderCertificate order, KeyStates states,
             StepMeter meter) {
         this.states = states;
-        listNodes = IntList.none(states.writes().size());
+        listNodes = IntColumns.none(states.writes().size());
         this.table = table;
         this.rules = rules;
         this.order = order;
         this.meter = meter;
-        sights = IntList.none(table.micros());
+        sights = IntColumns.none(table.micros());
     }
 
     void verify(int[] commits, int[] observed) {
@@ -46,7 +47,7 @@ final class VisibilityVerifier {
         int[] horizons = new int[commits.length / Long.SIZE + 1];
         int[] earlierWrites = new int[table.micros()];
         int[] writePlaces = new int[table.micros()];
-        int[] lastWrites = IntList.none(table.keyCount());
+        int[] lastWrites = IntColumns.none(table.keyCount());
         for (int place = 0; place < commits.length; place++) {
             for (int micro = table.firstMicro(commits[place]); micro < table.endMicro(commits[place]); micro++) {
                 int write = lastWrites[table.key(micro)];
@@ -74,13 +75,13 @@ final class VisibilityVerifier {
     private int union(int left, int right) {
         if (left < 0 || right < 0 || left == right) return Math.max(left, right);
         rights.add(right);
-        return lefts.add(left);
+        return IntColumns.append(lefts, left);
     }
 
     private void buildSets(int[] commits, int[] observed) {
         int[] brought = new int[table.size()];
-        int[] sessions = IntList.none(table.size());
-        int[] writers = IntList.none(table.keyCount());
+        int[] sessions = IntColumns.none(table.size());
+        int[] writers = IntColumns.none(table.keyCount());
         for (int txn : commits) {
             int session = -1;
             int before = rules.reads().atLeast(Reads.ATOMIC) && rules.order() != Order.NONE ? table.predecessor(txn) : -1;
@@ -95,8 +96,8 @@ final class VisibilityVerifier {
                         : brought[table.owner(states.writes().get(state))]);
             }
             rights.add(-1);
-            singletons.add(lefts.add(-1));
-            brought[txn] = rules.reads() == Reads.CAUSAL ? union(sight, singletons.last()) : singletons.last();
+            singletons.add(IntColumns.append(lefts, -1));
+            brought[txn] = rules.reads() == Reads.CAUSAL ? union(sight, IntColumns.last(singletons)) : IntColumns.last(singletons);
             sessions[txn] = rules.reads() == Reads.CAUSAL ? brought[txn] : union(session, brought[txn]);
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 if (order.points[micro] >= 0 && rules.reads() != Reads.MONOTONIC) sights[micro] = sight;

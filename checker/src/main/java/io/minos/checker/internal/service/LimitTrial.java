@@ -2,6 +2,7 @@ package io.minos.checker.internal.service;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.service.Periods.Interval;
+import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,7 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
                 + bound(limit, millis(most));
         if (measured <= most) return keptLatency(text, most, (1000 - permille) / 1000.0);
         long[] certain = timed.stream().mapToLong(this::certainLatencyNanos).sorted().toArray();
-        return Tally.rank(certain, permille) > most ? new Finding(Verdict.INVALID, text)
+        return Distribution.rank(certain, permille / 1000.0) > most ? new Finding(Verdict.INVALID, text)
                 : excused(text, cause(timed.stream().filter(request -> request.latencyNanos() > most).toList()));
     }
 

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.service;
 
+import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.ServiceLevels;
 import java.util.List;
 import java.util.Map;
@@ -43,18 +44,15 @@ record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
 
     /** Returns a percentile of the latencies by nearest rank, or 0 if there are none. */
     long latencyNanos(int permille) {
-        return rank(sortedLatencies(), permille);
-    }
-
-    static long rank(long[] sorted, int permille) {
-        return sorted.length == 0 ? 0 : sorted[(int) ((sorted.length * (long) permille + 999) / 1000) - 1];
+        return Distribution.rank(sortedLatencies(), permille / 1000.0);
     }
 
     ServiceLevels.Period figures() {
         long[] latencies = sortedLatencies();
         List<Request> errors = errors();
         return new ServiceLevels.Period(periods.nanos(), arrivals.size(), errors.size(), successes.size(),
-                successes(Request.Kind.READ), successes(Request.Kind.WRITE), rank(latencies, 500), rank(latencies, 990),
+                successes(Request.Kind.READ), successes(Request.Kind.WRITE),
+                Distribution.rank(latencies, 0.5), Distribution.rank(latencies, 0.99),
                 counts(errors, Tally::errorName), counts(errors, Request::node));
     }
 

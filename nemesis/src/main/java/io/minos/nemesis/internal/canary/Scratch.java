@@ -3,8 +3,7 @@ package io.minos.nemesis.internal.canary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** A temporary directory that is deleted with all its files. */
 record Scratch(Path directory) implements AutoCloseable {
@@ -14,10 +13,6 @@ record Scratch(Path directory) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
+        PathUtils.deleteDirectory(directory);
     }
 }

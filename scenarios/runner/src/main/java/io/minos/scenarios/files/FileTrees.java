@@ -1,14 +1,13 @@
 package io.minos.scenarios.files;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Whole directories. */
 public final class FileTrees {
@@ -45,11 +44,8 @@ public final class FileTrees {
 
     /** Deletes a directory with all that is in it; does nothing when there is none. */
     public static void delete(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        for (Path path : all(directory).stream().sorted(Comparator.reverseOrder()).toList()) {
-            Files.delete(path);
+        if (Files.isDirectory(directory)) {
+            PathUtils.deleteDirectory(directory);
         }
     }
 
@@ -60,14 +56,6 @@ public final class FileTrees {
         }
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
-        }
-    }
-
-    private static List<Path> all(Path directory) throws IOException {
-        try (Stream<Path> paths = Files.walk(directory)) {
-            return paths.toList();
-        } catch (UncheckedIOException e) {
-            throw e.getCause(); // met on the way
         }
     }
 }

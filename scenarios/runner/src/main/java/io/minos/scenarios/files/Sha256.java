@@ -1,26 +1,19 @@
 package io.minos.scenarios.files;
 
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.FileCache;
 import io.minos.scenarios.store.internal.image.ImageBuild;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Identifies a build of a program, or a scenario, by its content. All digests are in hex. */
 public final class Sha256 {
-    private static final long LARGE_BYTES = 8 << 20;
-    private static final int SECONDS_MAX = 30;
     private static final int ENTRIES_MAX = 200_000;
     private static final FileCache<String> OF_FILES = new FileCache<>();
 
@@ -42,7 +34,7 @@ public final class Sha256 {
     /** Returns what {@code sha256sum} prints, or the digest of a whole directory; empty if it cannot be read. */
     public static Optional<String> of(Path file) {
         return Files.isDirectory(file) ? ofDirectory(file, "")
-                : OF_FILES.get(file, () -> bySha256sum(file).or(() -> read(file)));
+                : OF_FILES.get(file, () -> read(file));
     }
 
     /** Returns the digest of the names and contents of {@link #filesIn}; empty if one cannot be read. */
@@ -88,20 +80,9 @@ public final class Sha256 {
                 && (entry.equals(top) || (isDeep && !entry.endsWith(".git") && !entry.endsWith("__pycache__")));
     }
 
-    /** Short runs and hunts go without the optimising compiler, and Java then takes three times as long. */
-    private static Optional<String> bySha256sum(Path file) {
-        if (file.toFile().length() < LARGE_BYTES) {
-            return Optional.empty();
-        }
-        Question.Said said = Question.ask(List.of("sha256sum", file.toAbsolutePath().toString()), SECONDS_MAX);
-        return Optional.of(said.text().split(" ", 2)[0])
-                .filter(digest -> said.succeeded() && digest.matches("[0-9a-f]{64}"));
-    }
-
     private static Optional<String> read(Path file) {
-        try (InputStream in = Files.newInputStream(file); var digest = new DigestInputStream(in, algorithm())) {
-            digest.transferTo(OutputStream.nullOutputStream());
-            return Optional.of(HexFormat.of().formatHex(digest.getMessageDigest().digest()));
+        try (InputStream in = Files.newInputStream(file)) {
+            return Optional.of(DigestUtils.sha256Hex(in));
         } catch (IOException unreadable) {
             return Optional.empty();
         }
@@ -149,14 +130,6 @@ public final class Sha256 {
     }
 
     public static String ofText(String text) {
-        return HexFormat.of().formatHex(algorithm().digest(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static MessageDigest algorithm() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible); // every Java has it
-        }
+        return DigestUtils.sha256Hex(text);
     }
 }

@@ -10,21 +10,19 @@ import io.minos.sql.internal.jdbc.Dialect;
 import io.minos.sql.internal.jdbc.SqlSession;
 import io.minos.sql.internal.jdbc.SqlStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** A single MariaDB server. Every flag that is not for clients is one of its system variables. */
 class MariaDbServer extends SqlStore implements ClusterShape {
@@ -137,13 +135,7 @@ class MariaDbServer extends SqlStore implements ClusterShape {
 
     /** Returns what {@code mysql_native_password} stores, with which no client can log in. */
     private static String passwordHash() {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-1");
-            return "*" + HexFormat.of().withUpperCase()
-                    .formatHex(sha.digest(sha.digest(PASSWORD.getBytes(StandardCharsets.UTF_8))));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
-        }
+        return "*" + DigestUtils.sha1Hex(DigestUtils.sha1(PASSWORD)).toUpperCase(Locale.ROOT);
     }
 
     @Override

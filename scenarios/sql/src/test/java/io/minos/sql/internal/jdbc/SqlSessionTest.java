@@ -155,7 +155,7 @@ class SqlSessionTest {
 
     @Test
     void a_dialect_may_be_pasted_from_a_page() throws Exception {
-        SqlSession session = open("\uFEFF```yaml\r\nlevels:\u00A0{read-committed: causal}\r\n```\r\n", Map.of());
+        SqlSession session = open("\uFEFFlevels: {read-committed: causal}\r\n", Map.of());
 
         assertThat(session.rows().dialect().levels()).isEqualTo(Map.of("read-committed", "causal"));
     }

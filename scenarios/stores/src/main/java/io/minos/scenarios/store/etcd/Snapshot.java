@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** A backup as {@code etcdctl snapshot save} takes it: a member's database in pieces, and after them the SHA-256 of all. */
 final class Snapshot {
@@ -50,7 +50,7 @@ final class Snapshot {
     private static long checked(Streams.Sender<?> stream, BlockingQueue<Object> received, OutputStream copy)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        MessageDigest digest = sha256();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         ByteString last = ByteString.EMPTY;
         long bytes = 0;
         stream.request(1);
@@ -71,13 +71,5 @@ final class Snapshot {
             throw new IOException("the snapshot of " + bytes + " bytes is not what its hash says");
         }
         return bytes;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
     }
 }

@@ -17,11 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Probes a store on a node of its own, on loopback and in a temporary directory. The probe's writes therefore never
@@ -47,9 +47,7 @@ public final class ScratchNode {
             return probe(program, new NodePlace(NAME, Files.createDirectory(directory.resolve("data")), peerPorts,
                     ports.get(0), Map.of(NAME, peerPorts), OptionalLong.empty()), directory.resolve("log"), within);
         } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-            }
+            FileUtils.deleteQuietly(directory.toFile());
         }
     }
 

@@ -8,17 +8,15 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDateTime;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Makes the jar of {@code minos-junit} from a package. That jar contains the package, so the package would be twice as
@@ -42,7 +40,7 @@ final class JunitJar {
                 }
             }
             byte[] embedded = embedded(home);
-            add(jar, EMBEDDED + ".sha256", sha256(embedded).getBytes(StandardCharsets.US_ASCII));
+            add(jar, EMBEDDED + ".sha256", DigestUtils.sha256Hex(embedded).getBytes(StandardCharsets.US_ASCII));
             jar.setLevel(Deflater.NO_COMPRESSION);
             add(jar, EMBEDDED, embedded);
         }
@@ -69,13 +67,5 @@ final class JunitJar {
         zip.putNextEntry(entry);
         zip.write(content);
         zip.closeEntry();
-    }
-
-    private static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

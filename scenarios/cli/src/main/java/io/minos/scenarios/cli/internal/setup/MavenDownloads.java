@@ -12,16 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Downloads jars from Maven repositories, and accepts only those that match the checksum beside them. */
 final class MavenDownloads {
@@ -78,17 +76,9 @@ final class MavenDownloads {
             stated = new String(in.readNBytes(SHA1_DIGITS), StandardCharsets.US_ASCII); // A file name may follow.
         }
         Files.delete(checksum);
-        if (!stated.equalsIgnoreCase(sha1(Files.readAllBytes(jar)))) {
+        if (!stated.equalsIgnoreCase(DigestUtils.sha1Hex(Files.readAllBytes(jar)))) {
             throw new HarnessFailure("the download of " + source + " is damaged, because it does not match its "
                     + "checksum; try again, or name another --repository");
-        }
-    }
-
-    static String sha1(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-1", e);
         }
     }
 

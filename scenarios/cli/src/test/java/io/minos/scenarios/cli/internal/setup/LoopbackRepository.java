@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** A Maven repository on loopback. */
 final class LoopbackRepository implements AutoCloseable {
@@ -43,7 +44,7 @@ final class LoopbackRepository implements AutoCloseable {
     void publish(String coordinates, byte[] jar) {
         String path = MavenDownloads.path(coordinates);
         serve(path, content(jar));
-        serve(path + ".sha1", content(MavenDownloads.sha1(jar).getBytes(StandardCharsets.US_ASCII)));
+        serve(path + ".sha1", content(DigestUtils.sha1Hex(jar).getBytes(StandardCharsets.US_ASCII)));
     }
 
     void serve(String path, HttpHandler handler) {
