@@ -31,6 +31,7 @@
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>
     <module>scenarios/distribution/archives</module>
+    <module>.ci/queue</module>
     <!-- last, because it reads the classes of all others -->
     <module>.ci/lint</module>
   </modules>
@@ -54,11 +55,17 @@
     <junit.version>5.14.5</junit.version>
     <!-- what Chronicle Queue needs of the JVM, and what keeps it quiet; `minos` passes the same -->
     <chronicle.flags>--add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
-    <surefire.flags/>
-    <!-- the last of Java's compilers that tests use; `./minos test` raises it for its deep tests -->
-    <surefire.tier>1</surefire.tier>
-    <!-- for the modules that `./minos test` leaves out, whose untagged tests are among the remaining ones -->
-    <all.tags>any() | none()</all.tags>
+    <!-- No test JVM lives long enough for the optimizing compiler to pay: it would take nearly half of their processor time.
+         Without that compiler the code cache has only 48 MiB, and the JVM keeps discarding compiled code.
+         The JVMs outnumber the processors, so a collector with threads would only spin. Verifying the bytecode of javac finds nothing.
+         A small metaspace costs a full collection each time it grows.
+         Huge pages save a tenth of the processor time in a virtual machine. Only Linux has that option. -->
+    <test.flags>-Xms400m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${chronicle.flags}</test.flags>
+    <!-- Maven runs the plain tests, or those that -Dtest names. -->
+    <excludedGroups>programs,builds,long</excludedGroups>
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <skipTests>false</skipTests>
+    <clojure.skip>${skipTests}</clojure.skip>
     <lint.skip>false</lint.skip>
   </properties>
 
@@ -163,6 +170,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -200,11 +208,8 @@
           <configuration><parameters>true</parameters><compilerArgs><arg>-XDstringConcat=inline</arg><arg>-Xlint:all,-processing,-serial,-try,-classfile</arg></compilerArgs></configuration></plugin>
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version>
           <configuration>
-            <!-- No test JVM lives long enough for the optimizing compiler to pay: it would take nearly half of their processor time.
-                 Without that compiler the code cache has only 48 MiB, and the JVM keeps discarding compiled code.
-                 A small metaspace costs a full collection each time it grows.
-                 Huge pages save a tenth of the processor time in a virtual machine. Only Linux has that option. -->
-            <argLine>-Xmx2g -XX:TieredStopAtLevel=${surefire.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${surefire.flags}</argLine>
+            <argLine>${test.flags}</argLine>
+            <forkCount>2</forkCount>
             <!-- No test may use the Knossos that a developer has installed. -->
             <environmentVariables><MINOS_KNOSSOS>off</MINOS_KNOSSOS></environmentVariables>
             <trimStackTrace>true</trimStackTrace>
@@ -244,19 +249,15 @@
           <executions><execution><goals><goal>jar</goal></goals></execution></executions></plugin>
       </plugins></build>
     </profile>
-    <!-- Runs tests on the classes that are there, and changes none, so that another Maven can use them meanwhile. -->
+    <profile><id>named-tests</id><activation><property><name>test</name></property></activation><properties><excludedGroups/></properties></profile>
+    <!-- For `./minos test`, which runs the tests itself. -->
     <profile>
-      <id>compiled</id>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-        <maven.resources.skip>true</maven.resources.skip>
-        <protobuf.skip>true</protobuf.skip>
-        <!-- A class may have tests in both Mavens. -->
-        <surefire.reportNameSuffix>oracles</surefire.reportNameSuffix>
-      </properties>
+      <id>queue</id>
+      <properties><clojure.skip>false</clojure.skip></properties>
       <build><plugins>
-        <plugin><artifactId>maven-compiler-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId>
+          <executions><execution><id>queue</id><phase>process-test-classes</phase><goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/test.classpath</outputFile></configuration></execution></executions></plugin>
       </plugins></build>
     </profile>
   </profiles>

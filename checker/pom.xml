@@ -6,8 +6,6 @@
   <name>Minos checker</name>
   <description>Histories, workloads, and the checks of linearizability, isolation and other guarantees.</description>
 
-  <!-- These tests only compute, so they do without the barriers of a collector with short pauses. -->
-  <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>verifier</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
@@ -28,11 +26,10 @@
       <targetPath>io/minos/checker/internal/profile/bundled</targetPath>
     </resource>
   </resources><plugins>
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <!-- BridgeTest and SetupKnossosTest load Clojure as users do, apart from their own class path. -->
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>process-test-resources</phase><goals><goal>copy</goal></goals><configuration>
-        <skip>${skipTests}</skip>
+        <skip>${clojure.skip}</skip>
         <outputDirectory>${project.build.directory}/clojure</outputDirectory>
         <artifactItems>
           <artifactItem><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>1.12.4</version></artifactItem>

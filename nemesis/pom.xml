@@ -15,8 +15,4 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 
-  <build><plugins>
-    <!-- most tests wait for nodes and faults: two JVMs share the processors -->
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
-  </plugins></build>
 </project>

@@ -5,7 +5,6 @@
   <artifactId>reports</artifactId>
   <name>Minos reports</name>
   <description>The reports, timelines, comparisons and release gates of runs.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>
 
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId></dependency>

@@ -5,7 +5,6 @@
   <artifactId>scenarios</artifactId>
   <name>Minos scenarios</name>
   <description>All of Minos as one dependency: the modules below this directory.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC ${chronicle.flags} -Dminos.home=${project.basedir}/..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
@@ -21,8 +20,6 @@
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
-    <!-- most tests wait for nodes and faults: three JVMs share the processors -->
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>3</forkCount></configuration></plugin>
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
         <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration></execution></executions></plugin>

@@ -5,8 +5,6 @@
   <artifactId>node-core</artifactId>
   <name>Minos node core</name>
   <description>One member's whole logic, as values in and values out: no thread, clock, socket or file.</description>
-  <!-- These tests only compute, so they do without the barriers of a collector with short pauses. -->
-  <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <!-- finds the real etcd a free port -->
@@ -15,7 +13,6 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <!-- the wire schema is a contract: written once, in client, compiled here as well -->
     <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
       <configuration><sourceDirectories>

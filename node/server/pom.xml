@@ -6,7 +6,6 @@
   <name>Minos reference node</name>
   <description>The reference node: its core behind a log on disk and etcd's API.</description>
   <properties>
-    <surefire.flags>-XX:+UseParallelGC ${chronicle.flags}</surefire.flags>
     <!-- only for tests: jetcd uses the unshaded grpc-netty, which needs 4.2 -->
     <netty.version>4.2.21.Final</netty.version>
   </properties>
@@ -70,8 +69,6 @@
           <outputDirectory>${project.build.directory}/generated-sources/services</outputDirectory>
         </configuration></execution>
       </executions></plugin>
-    <!-- most tests wait for nodes and clients: two JVMs share the processors -->
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
         <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration></execution></executions></plugin>

@@ -5,8 +5,6 @@
   <artifactId>node-sim</artifactId>
   <name>Minos node simulator</name>
   <description>The simulated world of the node: networks, disks and clocks in memory, replayed from a seed.</description>
-  <!-- These tests only compute, so they do without the barriers of a collector with short pauses. -->
-  <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>node-core</artifactId></dependency>
   </dependencies>

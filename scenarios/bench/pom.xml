@@ -6,7 +6,6 @@
   <name>Minos benchmarks</name>
   <description>Benchmarks of stores, and of Minos itself.</description>
   <properties>
-    <surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

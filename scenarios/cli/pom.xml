@@ -5,7 +5,6 @@
   <artifactId>scenarios-cli</artifactId>
   <name>Minos command line</name>
   <description>The command line.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId></dependency>
@@ -13,7 +12,4 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
-  <build><plugins>
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
-  </plugins></build>
 </project>

@@ -9,6 +9,8 @@
     <package>${project.basedir}/../distribution/target/minos-${project.version}</package>
     <inside>${project.build.outputDirectory}/io/minos/junit</inside>
     <contents>${project.build.directory}/contents</contents>
+    <!-- None of these tests is plain, so Maven runs one only if it is named. -->
+    <skipTests>true</skipTests>
   </properties>
   <dependencies>
     <!-- all that comes with this library; the API of models names Jackson's JsonNode -->
@@ -17,17 +19,8 @@
     <!-- what it carries inside, and loads apart -->
     <dependency><groupId>io.minos</groupId><artifactId>scenarios</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>minos-distribution</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
-    <!-- the examples, against the jar -->
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><groups>${all.tags}</groups><forkCount>2</forkCount></configuration>
-      <executions><execution><id>examples</id><phase>integration-test</phase><goals><goal>test</goal></goals><configuration>
-        <includes><include>**/ExamplesRun.java</include></includes>
-        <forkCount>1</forkCount>
-        <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
-        <systemPropertyVariables><minos.jar>${project.build.directory}/${project.build.finalName}.jar</minos.jar><minos.version>${project.version}</minos.version><minos.repository>${settings.localRepository}</minos.repository></systemPropertyVariables>
-      </configuration></execution></executions></plugin>
     <plugin><artifactId>maven-antrun-plugin</artifactId>
       <executions>
         <!-- The package. The same content gives the same bytes. -->
@@ -58,6 +51,7 @@
     <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness,*.internal,*.internal.*</excludePackageNames></configuration></plugin>
   </plugins></build>
   <profiles>
+    <profile><id>named-tests</id><activation><property><name>test</name></property></activation><properties><skipTests>false</skipTests></properties></profile>
     <!-- A package needs only the classes. -->
     <profile>
       <id>package</id>

@@ -4,18 +4,19 @@
 checkout_usage() {
   cat <<'EOF'
 Usage: ./minos build
-       ./minos test [--all [--strict] | --remaining [--strict] | [--deep] MAVEN ARGS]
+       ./minos test [--all | --remaining | --deep] [--strict] [-Dtest=CLASS[#METHOD],...] [-DNAME=VALUE]
        ./minos package [MAVEN ARGS]
        ./minos install [MAVEN ARGS]
        ./minos release
 
 build:   builds what changed; every command does, when needed.
-test:    builds, and runs the tests that need only a JDK and Maven: at most 10 minutes on two cores.
+test:    builds, and runs the tests that need only a JDK and Maven: about 5 minutes on two cores.
          It prints a line for each module, the failures and the skipped tests. target/test.log has
-         Maven's whole output, and target/test-seconds.txt the seconds of each class.
+         the tests' whole output, and target/test-seconds.txt the seconds of each class.
          --all adds other stores, the browser, the tutorial, packaging, long tests and the lint, and installs
-         what they need (with apt-get as root, else it says what): about 40 minutes.
+         what they need (with apt-get as root, else it says what): about 25 minutes.
          --remaining runs only what --all adds.
+         -Dtest runs the named tests, whatever their tags.
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
          --deep runs only the comparisons with oracles, at full size and with a fresh seed, which
          -Dminos.seed=N repeats. It needs root, xfs_io and etcd 3.4.23. Without other arguments it then
@@ -28,7 +29,7 @@ release: builds the last commit from scratch, and writes the packages, the schem
 
 Examples:
   ./minos test
-  ./minos test -pl checker -am -Dtest=ChecksTest -Dsurefire.failIfNoSpecifiedTests=false
+  ./minos test -Dtest=ChecksTest
 EOF
 }
 
@@ -123,6 +124,11 @@ archive() {
   rm -rf "$making"
 }
 
+archives() {
+  archive node
+  MINOS_BUILT=1 archive scenarios
+}
+
 maven_options() {
   # A build ends before Java's optimising compiler pays.
   local tuning='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m'
@@ -132,7 +138,7 @@ maven_options() {
     *) tuning+=' -XX:+UseParallelGC' ;;
   esac
   # Huge pages spare it most page faults, which are slow in a virtual machine.
-  if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then tuning+=' -XX:+UseTransparentHugePages'; fi
+  if has_huge_pages; then tuning+=' -XX:+UseTransparentHugePages'; fi
   printf %s "$tuning ${MAVEN_OPTS:-}"
 }
 
@@ -140,13 +146,6 @@ run_maven() {
   cd "$home"
   attend env MAVEN_OPTS="$(maven_options)" mvn -B "$@"
   cd "$OLDPWD"
-}
-
-# maven ARGS...: on this checkout
-maven() {
-  ensure_build_tools
-  run_maven "$@"
-  check_maven
 }
 
 check_maven() {
@@ -185,19 +184,23 @@ lock_checkout() {
   if command -v flock >/dev/null; then attend flock 9; fi
 }
 
+# rebuild MAVEN ARGS...: builds the modules that these select. The caller holds the lock.
+rebuild() {
+  say "building (once; a few minutes the first time)"
+  local what when; what=$(contents) when=$(listing)   # of the start: what changes meanwhile is built next time
+  : >"$state/unfinished"   # who takes a change back after a build that failed has no classes from before it
+  forget "$what"
+  quiet_maven -T2 -DskipTests "$@" package 9>&-
+  keep listing "$when"
+  keep built "$what"
+  rm -f "$state/unfinished"
+}
+
 build() {
   lock_checkout
   if ! is_built; then
-    say "building (once; a few minutes the first time)"
-    local what when; what=$(contents) when=$(listing)   # of the start: what changes meanwhile is built next time
-    : >"$state/unfinished"   # who takes a change back after a build that failed has no classes from before it
-    forget "$what"
-    quiet_maven -T2 -DskipTests -pl scenarios,node/server -am package 9>&-
-    archive node
-    keep listing "$when"
-    keep built "$what"
-    rm -f "$state/unfinished"
-    MINOS_BUILT=1 archive scenarios
+    rebuild -pl scenarios,node/server -am
+    archives
   fi
   exec 9>&-
 }

@@ -5,7 +5,6 @@
   <artifactId>scenarios-runner</artifactId>
   <name>Minos runner</name>
   <description>Reads a scenario, plans it, runs it on a cluster and judges the history.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
     <!-- with SnakeYAML, which resolves aliases -->
@@ -21,10 +20,10 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <!-- the fixtures that the tests of later modules use -->
     <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><goals><goal>test-jar</goal></goals><configuration><includes>
       <include>**/InMemory*</include><include>**/LostWriteRun*</include><include>**/Suites*</include>
+      <include>**/CheckoutSetup*</include><include>META-INF/services/org.junit.*</include>
       <include>archunit.properties</include><include>logback-test.xml</include>
     </includes></configuration></execution></executions></plugin>
   </plugins></build>

@@ -5,7 +5,6 @@
   <artifactId>scenarios-sim</artifactId>
   <name>Minos simulations</name>
   <description>Runs scenarios on the reference node in a simulated world, searches seeds and shrinks failures.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>node-sim</artifactId></dependency>
@@ -13,7 +12,4 @@
     <!-- scenarios in the tests name the built-in stores -->
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build><plugins>
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
-  </plugins></build>
 </project>

@@ -251,7 +251,7 @@ final class Edn implements Closeable {
 
     private static boolean blank(int c) {
         // An invisible character within a token would make another value of it.
-        return c == ',' || Character.isWhitespace(c)
+        return c == ',' || c == '\033' || Character.isWhitespace(c)
                 || c > '~' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT);
     }
 

@@ -52,7 +52,8 @@ public final class JepsenLog {
     private JepsenLog() {}
 
     private static String withoutColours(String line) {
-        return line.indexOf('[') < 0 ? line : COLOUR.matcher(line).replaceAll("");
+        String spaced = line.replace("&nbsp;", " "); // A page of HTML has these, and they would join a value.
+        return spaced.indexOf('[') < 0 ? spaced : COLOUR.matcher(spaced).replaceAll("");
     }
 
     /**

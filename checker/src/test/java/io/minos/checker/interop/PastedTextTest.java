@@ -51,15 +51,14 @@ class PastedTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\033[32m", "\033[38;5;208m\033[K", "\033(B\033[m", "^[[0m", "#033[1;31m", "\\u001b[0m",
-        "\\x1b[0m", "\u241b[0m", "[0m"})
+        "\\x1b[0m", "\u241b[0m", "[0m", "&nbsp;"})
     void a_log_may_have_colours_and_may_spell_their_codes_out(String code) throws IOException {
         assertReadAsMeant(around(LOG, code));
         assertReadAsMeant(LOG.replace(" ", code + " ").replace("\t", "\t" + code));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\033[32m", "\033]8;;a\007", "\u200b", "\ufeff", "\u00a0", "\u202f", "\u2007", "\u3000",
-        "&nbsp;"})
+    @ValueSource(strings = {"\033[32m", "\033]8;;a\007", "\u200b", "\ufeff", "\u00a0", "\u202f", "\u2007", "\u3000"})
     void a_stray_character_never_changes_what_a_history_says(String stray) throws IOException {
         for (String history : HISTORIES) {
             for (String text : List.of(around(history, stray), history.replace("\n", stray + "\n"),

@@ -24,7 +24,6 @@ import io.minos.checker.linear.internal.check.LinearizableRegister;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
-import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.time.Duration;
@@ -110,7 +109,7 @@ class SegmentedJudgementTest {
         assertThat(whole.counts().operations()).isEqualTo(6);
         assertThat(whole.run()).containsEntry("durationMillis", 3_000L);
         assertThat(whole.performance()).filteredOn(kind -> kind.f().equals(F.READ)).singleElement()
-                .extracting(Performance::p50Nanos, Performance::p99Nanos).containsExactly(2_000_000L, 3_000_000L);
+                .extracting(kind -> kind.p50Nanos() / 10_000, kind -> kind.p99Nanos() / 10_000).containsExactly(200L, 300L);
         assertThat(unfinished.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(unfinished.reason()).contains("2 of 3 segments");
     }

@@ -3,6 +3,7 @@ package io.minos.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.store.Executables;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -24,11 +25,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples as people run them: copied, with Maven or Gradle, against what is installed. Needs the jar, and so comes after it. */
+/** The examples as people run them: copied, with Maven or Gradle, against what is installed. It needs the jar, so only {@code ./minos test} runs it. */
 @Execution(ExecutionMode.CONCURRENT)
 class ExamplesRun {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
-    private static final String VERSION = System.getProperty("minos.version");
+    private static final String VERSION = Version.MINOS;
     private static final Path LAUNCHER = ROOT.resolve("scenarios/distribution/target/minos-" + VERSION + "/minos");
     private static final int MINUTES_MAX = 10;
     /** Two Mavens that download the same files can fail each other. Gradle runs offline, beside them. */
@@ -78,7 +79,7 @@ class ExamplesRun {
     @Test
     void the_jar_that_a_checkout_installs_has_the_same_files_as_the_one_of_the_package() throws Exception {
         Path ofPackage = installed().resolve("io/minos/minos-junit/" + VERSION + "/minos-junit-" + VERSION + ".jar");
-        Map<String, Long> ofCheckout = checksums(Path.of(System.getProperty("minos.jar")));
+        Map<String, Long> ofCheckout = checksums(Path.of("target/minos-junit-" + VERSION + ".jar"));
 
         assertThat(ofCheckout).containsKeys("io/minos/junit/MinosTest.class", "lib/version")
                 .containsExactlyInAnyOrderEntriesOf(checksums(ofPackage));
@@ -131,7 +132,7 @@ class ExamplesRun {
     private static synchronized Path installed() throws Exception {
         Path repository = directory.resolve("repository");
         if (!Files.exists(repository)) {
-            Path users = Path.of(System.getProperty("minos.repository"));
+            Path users = Path.of(System.getProperty("minos.repository", System.getProperty("user.home") + "/.m2/repository"));
             link(users, repository, "io");
             link(users.resolve("io"), repository.resolve("io"), "minos");
             assertThat(execute(directory, LAUNCHER.toString(), "install", "-Dmaven.repo.local=" + repository))

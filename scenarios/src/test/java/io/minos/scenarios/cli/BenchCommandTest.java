@@ -12,6 +12,7 @@ import picocli.CommandLine;
 /** The command line with the jar of the benchmarks on its class path. */
 class BenchCommandTest {
     private final StringWriter printed = new StringWriter();
+    private final StringWriter complaints = new StringWriter();
 
     @Test
     void the_benchmarks_help_with_examples_and_say_the_version() {
@@ -53,11 +54,10 @@ class BenchCommandTest {
         """)
     void a_mistake_is_one_line_and_the_exit_code_of_wrong_usage(String words, String line) {
         assertThat(minos("bench " + words)).isEqualTo(Main.USAGE);
-        assertThat(printed.toString().strip()).isEqualTo("minos: " + line);
+        assertThat(complaints.toString().strip()).isEqualTo("minos: " + line);
     }
 
     private int minos(String words) {
-        var writer = new PrintWriter(printed, true);
-        return Main.execute(words.split(" "), writer, writer);
+        return Main.execute(words.split(" "), new PrintWriter(printed, true), new PrintWriter(complaints, true));
     }
 }

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -190,63 +189,17 @@ class LauncherBuildTest {
         assertThat(test("case $* in *-o?-q?-pl*) nice >niceness ;; esac").code()).isZero();
 
         assertThat(checkout.home().resolve("niceness")).hasContent("19");
-        assertThat(checkout.builds()).containsSubsequence("-B -q -pl .,.ci/lint verify -Dlint.skip",
-                "-B -o -q -pl .,.ci/lint verify");
-        assertThat(checkout.builds()).filteredOn(call -> call.contains("-T2 verify")).singleElement().asString()
-                .contains("-Dlint.skip");
-    }
-
-    @Test
-    @Tag("long")
-    void the_lint_and_the_oracles_begin_when_all_is_compiled_and_before_the_tests_end() throws Exception {
-        Ended ended = test("""
-                case $* in
-                  *-T2?verify*)
-                    sleep 1.5; echo compiled >>order
-                    printf '[one] [INFO] --- surefire:3.2.5:test (default-test) @ %s ---\\n' scenarios-cli scenarios
-                    timeout 20 sh -c 'until [ $(wc -l <order) = 3 ]; do sleep 0.1; done' ;;
-                  -B?-o*) echo "nice $(nice)" >>order ;;
-                esac""");
-
-        assertThat(ended.code()).as(ended.err()).isZero();
-        assertThat(checkout.home().resolve("order")).hasContent("compiled\nnice 19\nnice 19");
-    }
-
-    @Test
-    @Tag("long")
-    void an_oracle_that_fails_beside_the_other_tests_fails_the_command_and_is_counted() throws Exception {
-        Ended ended = test("""
-                case $* in
-                  *-Pcompiled*) echo '[main] [ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0'; exit 1 ;;
-                  *-T2?verify*) echo '[one] [INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0' ;;
-                esac""");
-
-        assertThat(ended.code()).isEqualTo(255);
-        assertThat(ended.out()).endsWith("Tests run: 7, Failures: 1, Errors: 0, Skipped: 0\n");
+        assertThat(checkout.builds()).endsWith("-B -ntp -T2 -DskipTests -Pqueue package",
+                "-B -ntp -pl .,.ci/lint verify -Dlint.skip", "-B -o -q -pl .,.ci/lint verify");
     }
 
     @Test
     void a_lint_that_fails_after_the_tests_have_passed_fails_the_command() throws Exception {
-        Ended ended = test("case $* in *-o?-q*) timeout 20 sh -c 'until [ -e tested ]; do sleep 0.1; done'; exit 1 ;;"
-                + " *-ntp*) touch tested ;; esac");
+        Ended ended = test("case $* in *-o?-q*) timeout 20 sh -c 'until grep -qs TestQueue java.log; do sleep 0.1; done';"
+                + " echo a finding; exit 1 ;; esac");
 
         assertThat(ended.code()).isEqualTo(255);
-        assertThat(ended.err()).contains("the tests passed, but the lint failed");
-    }
-
-    @Test
-    void the_plain_tests_install_nothing_and_record_the_seconds_of_each_class() throws Exception {
-        ProcessBuilder launcher = checkout.launcher("", "test");
-        launcher.environment().put("MAVEN_DOES", "sleep 0.05; mkdir -p scenarios/target/surefire-reports; printf '%s\\n'"
-                + " 'Tests run: 1, Skipped: 0, Time elapsed: '{'0.5 s -- in a.QuickTest','12.0 s -- in a.SlowTest'}"
-                + " >scenarios/target/surefire-reports/a.txt");
-
-        Ended ended = MadeUpCheckout.end(launcher.start());
-
-        assertThat(ended.code()).as(ended.err()).isZero();
-        assertThat(ended.err()).doesNotContain("install");
-        assertThat(checkout.builds()).last().asString().contains("-DexcludedGroups=programs,builds,long");
-        assertThat(checkout.home().resolve("target/test-seconds.txt")).hasContent("12.0 a.SlowTest\n0.5 a.QuickTest");
+        assertThat(ended.err()).contains("a finding", "the tests passed, but the lint failed");
     }
 
     /** Runs {@code ./minos test --all} as an ordinary user, for whom it installs nothing. */

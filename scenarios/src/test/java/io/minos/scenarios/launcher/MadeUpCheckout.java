@@ -51,9 +51,8 @@ public record MadeUpCheckout(Path home) {
         }
         Files.writeString(home.resolve("pom.xml"), POM);
         Files.writeString(home.resolve("version"), "1");
-        for (String file : List.of(".ci/reports.py", ".ci/expected-skips.txt", "scenarios/launcher/build.sh",
-                "scenarios/launcher/package.sh", "scenarios/launcher/test.sh",
-                "scenarios/launcher/test-programs.sh")) {
+        for (String file : List.of("scenarios/launcher/build.sh", "scenarios/launcher/package.sh",
+                "scenarios/launcher/test.sh", "scenarios/launcher/test-programs.sh")) {
             Files.createDirectories(home.resolve(file).getParent());
             Files.copy(Path.of("..", file), home.resolve(file));
         }

@@ -287,7 +287,7 @@ final class ByCommandTest {
     @ValueSource(booleans = {false, true})
     void what_is_broken_when_minos_is_ended_is_mended_first_or_if_it_is_killed_afterwards(boolean killed) throws Exception {
         Process minos = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx64m",
-                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), Ended.class.getName(), directory.toString())
+                "-cp", System.getProperty("java.class.path"), Ended.class.getName(), directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var said = minos.inputReader()) {
             assertThat(said.lines().anyMatch("broken"::equals)).as("beside what is logged").isTrue();

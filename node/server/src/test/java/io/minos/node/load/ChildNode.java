@@ -44,7 +44,7 @@ final class ChildNode implements AutoCloseable {
                 "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m", "-XX:G1HeapRegionSize=4m",
                 "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED", "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED", "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
                 "-Dchronicle.analytics.disable=true", "-Dchronicle.announcer.disable=true", "-Dchronicle.disk.monitor.disable=true",
-                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), "io.minos.node.runtime.Main",
+                "-cp", System.getProperty("java.class.path"), "io.minos.node.runtime.Main",
                 "--name=n0", "--data-dir=" + directory.resolve("data"), "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=n0=" + peer,
                 "--listen-client-urls=http://127.0.0.1:" + port, "--advertise-client-urls=http://127.0.0.1:" + port, "--listen-metrics-urls=http://127.0.0.1:" + metricsPort));
         command.addAll(List.of(flags));

@@ -74,7 +74,7 @@ class DeterminismTest {
         Path log = directory.resolve("events.log");
 
         Process child = new ProcessBuilder(java.toString(), "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                "-cp", System.getProperty("java.class.path"),
                 "io.minos.scenarios.cli.Main", "sim", "--seed", "" + SEED, "--seconds-simulated", SECONDS, "--nodes", "" + NODES,
                 "--log", log.toString(), "--out", directory.toString())
                 .redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();

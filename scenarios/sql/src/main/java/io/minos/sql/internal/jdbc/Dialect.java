@@ -10,21 +10,21 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.checker.history.SavedText;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.client.CallError;
+import java.io.ByteArrayInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * What differs between databases. {@code standard.yaml} explains each field, and a dialect's file has only those in
@@ -66,7 +66,7 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
     public static Dialect of(String name, String file) throws IOException {
         try (InputStream standard = Dialect.class.getResourceAsStream("standard.yaml");
                 InputStream builtIn = Dialect.class.getResourceAsStream("dialects/" + name + ".yaml");
-                InputStream own = file.isEmpty() ? null : SavedText.open(Path.of(file))) {
+                InputStream own = file.isEmpty() ? null : new FileInputStream(file)) {
             ObjectNode fields = YAML.createObjectNode();
             for (InputStream layer : Stream.of(standard, builtIn, own).filter(Objects::nonNull).toList()) {
                 merge(read(layer), fields);
@@ -82,7 +82,7 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
         if (bytes.length > BYTES_MAX) {
             throw new IOException("it may have at most " + (BYTES_MAX >> 10) + " KiB");
         }
-        JsonNode top = YAML.readTree(bytes);
+        JsonNode top = YAML.readTree(new UnicodeReader(new ByteArrayInputStream(bytes)));
         if (!top.isObject()) {
             throw new IOException("it must have fields, such as levels or upserts");
         }
@@ -111,8 +111,6 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
         if (e instanceof UnrecognizedPropertyException unknown) {
             return "there is no field " + unknown.getPropertyName() + "; there are " + Stream.of(
                     Dialect.class.getRecordComponents()).map(RecordComponent::getName).toList();
-        } else if (e instanceof NoSuchFileException) {
-            return "there is no such file";
         } else if (e instanceof JsonMappingException wrong && !wrong.getPath().isEmpty()) {
             return wrong.getPath().get(0).getFieldName() + " has the wrong form; see docs/reference/sql.md";
         } else if (e.getCause() instanceof IllegalArgumentException wrong) {

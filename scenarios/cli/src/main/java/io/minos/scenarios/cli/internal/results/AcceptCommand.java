@@ -30,8 +30,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "accept",
-        description = "Adds the findings of runs to a baseline, so that they no longer fail a command that is given "
-                + "the baseline. Without --reason, it only lists the findings.",
+        description = {
+            "Adds the findings of runs to a baseline.",
+            "They then no longer fail a command that is given the baseline. Without --reason, it only lists the findings."
+        },
         footer = {
             "  minos accept runs --baseline baseline.yaml",
             "  minos accept runs --baseline baseline.yaml --reason 'fixed in the next release'",

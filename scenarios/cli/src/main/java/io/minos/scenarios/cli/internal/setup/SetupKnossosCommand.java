@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 @Command(name = "setup-knossos",
         description = {
-            "Installs Knossos, Jepsen's checker of linearizability, which then cross-checks every run.",
+            "Installs Jepsen's checker Knossos, which then cross-checks every run.",
             "It downloads Knossos, Clojure and their libraries into ~/.local/share/minos-knossos, or into the "
                     + "directory that the variable MINOS_KNOSSOS names. MINOS_KNOSSOS=off turns the cross-check off."
         },
