@@ -1,13 +1,15 @@
 package io.minos.scenarios.runner.internal.schedule;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Advances only while all of its threads sleep, so a schedule always plays in the same way. */
+/**
+ * Advances only while all of its threads sleep. Threads that are due run one at a time, the oldest first, so a schedule
+ * always plays in the same way.
+ */
 public class VirtualClock implements RunClock {
-    private final Map<Thread, Long> sleepsUntil = new HashMap<>();
+    private final Map<Thread, Long> sleepsUntil = new LinkedHashMap<>();
     private long now;
     private boolean released;
 
@@ -19,9 +21,14 @@ public class VirtualClock implements RunClock {
     @Override
     public synchronized Thread newThread(String name, Runnable task) {
         Thread thread = RunClock.super.newThread(name, () -> {
+            try {
+                awaitTurn();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
             task.run();
             synchronized (this) {
-                sleepsUntil.put(Thread.currentThread(), Long.MAX_VALUE);
+                sleepsUntil.remove(Thread.currentThread());
                 notifyAll();
             }
         });
@@ -33,7 +40,14 @@ public class VirtualClock implements RunClock {
     public synchronized void sleepUntil(long nanos) throws InterruptedException {
         sleepsUntil.put(Thread.currentThread(), nanos);
         notifyAll();
-        while (now < nanos && !released) wait();
+        awaitTurn();
+    }
+
+    private synchronized void awaitTurn() throws InterruptedException {
+        while (!released && sleepsUntil.keySet().stream().filter(thread -> sleepsUntil.get(thread) <= now).findFirst()
+                .filter(Thread.currentThread()::equals).isEmpty()) {
+            wait();
+        }
     }
 
     /** Returns when the threads have done all that is due by then. The test's own timeout bounds the wait. */
@@ -45,7 +59,7 @@ public class VirtualClock implements RunClock {
     }
 
     private synchronized void awaitSleep() throws InterruptedException {
-        while (Collections.min(sleepsUntil.values()) <= now) wait();
+        while (sleepsUntil.values().stream().anyMatch(due -> due <= now)) wait();
     }
 
     /** Lets no thread sleep any more, so that the schedule can end. */
