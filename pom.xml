@@ -18,7 +18,6 @@
     <module>node/sim</module>
     <module>node/server</module>
     <module>node/mutants</module>
-    <module>reports/browser</module>
     <module>reports</module>
     <module>scenarios/store-api</module>
     <module>scenarios/sql</module>
@@ -80,7 +79,6 @@
       <dependency><groupId>io.minos</groupId><artifactId>node-mutants</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>nemesis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.minos</groupId><artifactId>reports-browser</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><version>${project.version}</version></dependency>
