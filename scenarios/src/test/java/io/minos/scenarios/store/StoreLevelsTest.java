@@ -9,6 +9,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +24,14 @@ class StoreLevelsTest {
     @TempDir
     Path directory;
     private final StringWriter out = new StringWriter();
+
+    /** A client that is interrupted in a cycle of locks spins inside H2 for as long as the database is open. */
+    @AfterEach
+    void closeTheDatabase() throws SQLException {
+        try (var database = DriverManager.getConnection("jdbc:h2:mem:levels"); var statement = database.createStatement()) {
+            statement.execute("SHUTDOWN IMMEDIATELY");
+        }
+    }
 
     private int levels(String line) {
         return Cli.execute(("levels " + line.replace("@", directory + "/")).split(" "), new PrintWriter(out),
