@@ -34,10 +34,12 @@ class StoreNeutralityTest {
             Set.of("OlderHistories", "OlderProfiles", "EtcdWords", "SecretPlaces");
     /** These were public in a release, so they cannot be renamed. */
     private static final Pattern RELEASED =
-            Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore|KubernetesWorkload|EtcdWords\\.ETCD)\\b");
+            Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore|EtcdWords\\.ETCD)\\b");
     /** Jobs run beside any store, and select its pods by this label. */
     private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
+    /** The order of the workloads decides what a seed draws, and one of them has this name. */
+    private static final String WORKLOAD_NAMES = "\"api\", \"kubernetes\"";
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("(?s)//[^\\n]*+|/\\*.*?\\*/"
             + "|\"\"\".*?(?<!\\\\)\"\"\"|\"(?:\\\\.|[^\"\\\\]++)*+\"|'(?:\\\\.|[^'\\\\])++'");
     private static final Pattern NAME = Pattern.compile("(?i:etcd|zoo_?keeper|valkey|jetstream|kube(rnetes|-api)"
@@ -89,7 +91,7 @@ class StoreNeutralityTest {
         for (MatchResult imported : ETCD_IMPORT.matcher(code).results().toList()) {
             code = code.replace(imported.group(), "").replaceAll("\\b" + imported.group(1) + "\\b", "");
         }
-        code = code.replace(POD_NAME_LABEL, "");
+        code = code.replace(POD_NAME_LABEL, "").replace(WORKLOAD_NAMES, "");
         NAME.matcher(RELEASED.matcher(code).replaceAll("")).results().forEach(name -> found.add(name.group()));
         return found;
     }
