@@ -208,8 +208,8 @@
           <configuration>
             <argLine>${test.flags}</argLine>
             <forkCount>2</forkCount>
-            <!-- No test may use the Knossos that a developer has installed. -->
-            <environmentVariables><MINOS_KNOSSOS>off</MINOS_KNOSSOS></environmentVariables>
+            <!-- No test may use the Knossos that a developer has installed. Some need file names beyond ASCII. -->
+            <environmentVariables><MINOS_KNOSSOS>off</MINOS_KNOSSOS><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
