@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ class OtherCommitTest {
             ours.putAll(verdicts(printed.toString()));
             check.add(0, other.resolve("minos").toString());
             Process process = new ProcessBuilder(check).redirectError(OUT.resolve("check.log").toFile()).start();
-            theirs.putAll(verdicts(new String(process.getInputStream().readAllBytes())));
+            theirs.putAll(verdicts(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)));
             process.waitFor();
         }
 
@@ -161,7 +162,7 @@ class OtherCommitTest {
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-        String printed = new String(process.getInputStream().readAllBytes());
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s ... %s printed:%n%s", command[0], command[command.length - 1], printed)
                 .isZero();
         return printed;
