@@ -23,8 +23,10 @@ public final class CheckoutSetup implements LauncherSessionListener {
 
     private static String nodeOnClassPath() {
         try {
-            Path arguments = Files.createTempFile("minos-node", ".args");
-            arguments.toFile().deleteOnExit();
+            // The file is part of the node's build, so its directory must not change while the tests run.
+            Path directory = Files.createTempDirectory("minos-node");
+            Path arguments = directory.resolve("java.args");
+            Stream.of(directory, arguments).forEach(path -> path.toFile().deleteOnExit());
             Stream<String> modules = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                     .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-Dchronicle."));
             Files.write(arguments, Stream.concat(modules, Stream.of("-XX:TieredStopAtLevel=1", "-cp",
