@@ -14,7 +14,7 @@ test:    builds, and runs the tests that need only a JDK and Maven: about 5 minu
          It prints a line for each module, the failures and the skipped tests. target/test.log has
          the tests' whole output, and target/test-seconds.txt the seconds of each class.
          --all adds other stores, the browser, the tutorial, packaging, long tests and the lint, and installs
-         what they need (with apt-get as root, else it says what): about 25 minutes.
+         what they need (with apt-get as root, else it says what): about 35 minutes.
          --remaining runs only what --all adds.
          -Dtest runs the named tests, whatever their tags.
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.

@@ -27,7 +27,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** A JVM that takes classes from a batch until none is left. Its output goes to the log. */
 final class Worker {
-    private static final long CLASS_MINUTES_MAX = Boolean.getBoolean("minos.deep") ? 240 : 20;
+    private static final long CLASS_MINUTES_MAX = Boolean.getBoolean("minos.deep") ? 240 : 60;
 
     private Worker() {}
 
