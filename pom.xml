@@ -36,24 +36,24 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <jetty.version>12.1.14</jetty.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- for ZooKeeper's client, which is built on 4.1; gRPC has a shaded copy of 4.2 -->
-    <netty.version>4.1.141.Final</netty.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jetty.version>12.1.16</jetty.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
+    <!-- for jetcd in the tests; gRPC has a shaded copy -->
+    <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- the client of Kubernetes uses Jackson 3 -->
-    <jackson3.version>3.3.0</jackson3.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <jackson3.version>3.3.1</jackson3.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <chronicle.version>2026.4</chronicle.version>
-    <bytebuddy.version>1.18.17</bytebuddy.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
     <fabric8.version>8.0.0</fabric8.version>
     <junit.version>5.14.5</junit.version>
     <!-- what Chronicle Queue needs of the JVM, and what keeps it quiet; `minos` passes the same -->
-    <chronicle.flags>--add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
+    <chronicle.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
     <!-- No test JVM lives long enough for the optimizing compiler to pay: it would take nearly half of their processor time.
          Without that compiler the code cache has only 48 MiB, and the JVM keeps discarding compiled code.
          The JVMs outnumber the processors, so a collector with threads would only spin. Verifying the bytecode of javac finds nothing.
@@ -109,19 +109,21 @@
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${bytebuddy.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>at.favre.lib</groupId><artifactId>bcrypt</artifactId><version>0.10.2</version></dependency>
-      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.6</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.7</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
-      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
-      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.38</version></dependency>
-      <dependency><groupId>com.kohlschutter.junixsocket</groupId><artifactId>junixsocket-core</artifactId><version>2.10.1</version><type>pom</type></dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version></dependency>
+      <dependency><groupId>com.kohlschutter.junixsocket</groupId><artifactId>junixsocket-core</artifactId><version>2.11.1</version><type>pom</type></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-bom</artifactId><version>1.10.0</version><type>pom</type><scope>import</scope></dependency>
-      <!-- the last that runs on Java 17 -->
-      <dependency><groupId>com.carrotsearch</groupId><artifactId>hppc</artifactId><version>0.10.0</version></dependency>
+      <dependency><groupId>com.carrotsearch</groupId><artifactId>hppc</artifactId><version>0.13.0</version></dependency>
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
       <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.23.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-descriptive</artifactId><version>1.2</version></dependency>
-      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId><version>1.2</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId><version>1.3</version></dependency>
+      <!-- Two libraries bring each of these along, in different versions. -->
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-numbers-bom</artifactId><version>1.3</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.1.1</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><version>${fabric8.version}</version>
@@ -132,7 +134,7 @@
         </exclusions>
       </dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId><version>${fabric8.version}</version></dependency>
-      <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>2.26.4</version>
+      <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>2.27.0</version>
         <!-- only NKeys need it, and its classes would clash with those of bcprov-jdk18on -->
         <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
@@ -143,24 +145,22 @@
           <exclusion><groupId>redis.clients.authentication</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.6</version>
+      <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version>
         <exclusions>
-          <!-- native code, and annotations -->
-          <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
-          <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
           <exclusion><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId><version>2.1.11</version></dependency>
-      <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>1.30.2</version>
+      <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>1.31.0</version>
         <!-- its jar has a relocated copy -->
         <exclusions><exclusion><groupId>org.ow2.asm</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
-      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version></dependency>
-      <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>
-      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version></dependency>
+      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version></dependency>
+      <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.4.1</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version></dependency>
+      <!-- Later versions print a message into the output of the tests. -->
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version></dependency>
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -179,7 +179,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions><execution><goals><goal>enforce</goal></goals><configuration><rules>
-          <requireJavaVersion><version>[17,)</version><message>Minos needs JDK 17 or newer.</message></requireJavaVersion>
+          <requireJavaVersion><version>[25,)</version><message>Minos needs JDK 25 or newer.</message></requireJavaVersion>
+          <requireMavenVersion><version>[3.10,)</version><message>Minos needs Maven 3.10 or newer.</message></requireMavenVersion>
         </rules></configuration></execution></executions>
       </plugin>
       <!-- Lints new source files: here their style, and in .ci/lint for bugs. The launcher's build ends before this phase. -->
@@ -190,21 +191,22 @@
           </target></configuration></execution>
         </executions>
         <dependencies>
-          <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>12.3.1</version></dependency>
+          <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.6.0</version></dependency>
         </dependencies>
       </plugin>
     </plugins>
     <pluginManagement>
       <plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.0</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.3</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.3</version></plugin>
-        <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.13.0</version>
-          <!-- Linking string concatenation by invokedynamic would take a tenth of a short command. -->
-          <configuration><parameters>true</parameters><compilerArgs><arg>-XDstringConcat=inline</arg><arg>-Xlint:all,-processing,-serial,-try,-classfile</arg></compilerArgs></configuration></plugin>
-        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
+          <!-- Linking string concatenation by invokedynamic would take a tenth of a short command.
+               The switches that protoc generates fall through. -->
+          <configuration><parameters>true</parameters><compilerArgs><arg>-XDstringConcat=inline</arg><arg>-Xlint:all,-processing,-serial,-try,-classfile,-fallthrough</arg></compilerArgs></configuration></plugin>
+        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>${test.flags}</argLine>
             <forkCount>2</forkCount>
@@ -212,9 +214,9 @@
             <environmentVariables><MINOS_KNOSSOS>off</MINOS_KNOSSOS><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <!-- `./minos install` calls the first, and a release both -->
-        <plugin><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
+        <plugin><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <doclint>none</doclint><quiet>true</quiet><notimestamp>true</notimestamp>
@@ -224,10 +226,9 @@
             <excludePackageNames>io.minos.etcd.api</excludePackageNames>
             <additionalJOptions><additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption><additionalJOption>-J-XX:+UseSerialGC</additionalJOption></additionalJOptions>
           </configuration></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <!-- newer ones need Maven 3.9.6 -->
-        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version>
-          <configuration><protocVersion>${protobuf.version}</protocVersion></configuration>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.14</version>
+          <configuration><protoc>${protobuf.version}</protoc></configuration>
           <executions><execution><goals><goal>generate</goal></goals></execution></executions></plugin>
       </plugins>
     </pluginManagement>

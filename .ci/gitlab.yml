@@ -2,7 +2,7 @@
 # It must set MINOS_VERSION and MINOS_RELEASES, or MINOS_PACKAGE, or MINOS_URL and perhaps MINOS_REF. It may set
 # MINOS_BASELINE. See docs/ci.md.
 .minos:
-  image: maven:3.9-eclipse-temurin-17
+  image: maven:3.10-eclipse-temurin-25
   timeout: 20 minutes
   cache:
     key: minos

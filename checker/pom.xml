@@ -46,7 +46,7 @@
       <id>mutation</id>
       <build><plugins>
         <plugin>
-          <groupId>org.pitest</groupId><artifactId>pitest-maven</artifactId><version>1.17.4</version>
+          <groupId>org.pitest</groupId><artifactId>pitest-maven</artifactId><version>1.30.2</version>
           <configuration>
             <timestampedReports>false</timestampedReports>
             <outputFormats><format>HTML</format><format>CSV</format></outputFormats>
@@ -54,7 +54,7 @@
             <!-- the engines' tests enumerate by the thousand; a few per cent of it find nearly as much, and what survives runs them all -->
             <jvmArgs><jvmArg>-Dminos.histories=150</jvmArg><jvmArg>-Dminos.mutations=100</jvmArg></jvmArgs>
           </configuration>
-          <dependencies><dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.1</version></dependency></dependencies>
+          <dependencies><dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency></dependencies>
         </plugin>
       </plugins></build>
     </profile>

@@ -3,26 +3,21 @@
 # A directory with the .deb of Minos is a context too, and then nothing is compiled.
 # The base must have the packages of Debian 13.
 ARG BASE=debian:13-slim
+ARG BUILDER=maven:3.10-eclipse-temurin-25
 
-FROM $BASE AS package
-ARG BUILD_TOOLS="default-jdk-headless git maven"
+FROM $BUILDER AS package
 WORKDIR /context
 COPY . .
-# Slim images lack a directory in which Java's package makes links.
-RUN mkdir -p /package /usr/share/man/man1 \
- && if [ -f pom.xml ]; then \
-      apt-get update \
-      && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends $BUILD_TOOLS \
-      && ./minos package \
-      && cd scenarios/distribution/target; \
-    fi \
+RUN mkdir -p /package \
+ && if [ -f pom.xml ]; then ./minos package && cd scenarios/distribution/target; fi \
  && mv minos_*_all.deb /package
 
 FROM $BASE
-ARG JAVA="default-jre-headless"
+ARG JAVA="openjdk-25-jre-headless"
 ARG FAULT_TOOLS="dnsmasq-base e2fsprogs iproute2 nftables perl procps strace xfsprogs"
 ARG CONTAINER_TOOLS="docker.io docker-cli docker-buildx docker-compose kubectl tini"
 ARG CLIENT_TOOLS="ca-certificates curl openssh-client python3"
+# Slim images lack a directory in which Java's package makes links.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \

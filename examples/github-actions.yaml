@@ -15,6 +15,8 @@ jobs:
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       # Build your store here, and name it in the targets of suite.yaml and policy.yaml.
       - name: Allow power cuts, I/O faults, clock faults and full disks
         run: sudo sysctl --ignore kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0
@@ -34,6 +36,8 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       # This job needs the same build of your store as the shards, since --candidate compares its files.
       - uses: actions/download-artifact@v8
         with: {pattern: shard-*, path: shards}

@@ -9,6 +9,8 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       - run: make my-store    # your build, which ci/pull-request.yaml names as its target
       - name: Allow power cuts, I/O faults, clock faults and full disks
         run: sudo sysctl --ignore kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0

@@ -57,7 +57,7 @@ ${added}</fail>
     <record name=".ci/lint/target/findings.txt" action="start" loglevel="warn" emacsmode="true"/>
     <javac failonerror="false" errorProperty="bugs" srcdir="${basedir}" sourcepath="" includes="*/src/**/*.java,*/*/src/**/*.java" excludesfile="${older}"
         excludes="examples/**,**/target/**,**/resources/**,**/package-info.java" destdir=".ci/lint/target/classes"
-        includeDestClasses="false" includeantruntime="false" release="17" encoding="UTF-8" nowarn="true" fork="true">
+        includeDestClasses="false" includeantruntime="false" release="25" encoding="UTF-8" nowarn="true" fork="true">
       <classpath>
         <dirset dir="${basedir}" includes="*/target/*classes,*/*/target/*classes" excludes=".ci/**,examples/**"/>
         <fileset dir="${basedir}" includes="scenarios/target/lib/*.jar,node/server/target/lib/*.jar" excludes="**/*-${version}.jar"/>

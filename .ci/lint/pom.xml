@@ -24,8 +24,7 @@
         <ant antfile="${project.basedir}/lint.xml" target="bugs" inheritAll="false" inheritRefs="true"><property name="version" value="${project.version}"/></ant>
       </target></configuration></execution></executions>
       <dependencies>
-        <!-- the last that runs on Java 17 -->
-        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></dependency>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.54.0</version></dependency>
       </dependencies></plugin>
   </plugins></build>
 </project>

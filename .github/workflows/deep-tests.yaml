@@ -19,7 +19,7 @@ jobs:
     steps:
       - run: |
           apt-get update
-          apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven \
+          apt-get install --yes --no-install-recommends ca-certificates curl git \
             python3 perl etcd-server e2fsprogs xfsprogs debootstrap podman runc netavark aardvark-dns iptables iproute2 \
             docker.io nftables busybox catatonit postgresql redis-server zookeeper
           git config --global --add safe.directory '*'   # The runner's user owns the checkout, which a test clones.
@@ -30,6 +30,7 @@ jobs:
           printf '%s\n' /opt/compose/bin /opt/gradle/bin >>"$GITHUB_PATH"
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
+      - uses: ./.github/actions/build-tools
       - run: ./minos test --deep
       - uses: actions/upload-artifact@v7
         if: failure()

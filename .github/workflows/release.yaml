@@ -19,6 +19,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0, persist-credentials: false}
+      - uses: ./.github/actions/build-tools
       - run: ./minos release
       - name: Check that the files have the tag's version and their checksums
         run: |

@@ -18,13 +18,19 @@ jobs:
     steps:
       - run: |
           apt-get update
-          apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven python3
+          apt-get install --yes --no-install-recommends ca-certificates curl git python3
           git config --global --add safe.directory "$GITHUB_WORKSPACE"   # The runner's user owns the checkout.
       - uses: mamba-org/setup-micromamba@v3
-      - uses: actions/setup-go@v6            # NATS needs a newer Go than Debian has.
-        with: {go-version: stable, cache: false}
+      - uses: actions/setup-go@v6
+        with: {go-version: "1.27", cache: false}
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
+      - run: |
+          micromamba create -y -p /opt/python --override-channels -c conda-forge python=3.15
+          echo /opt/python/bin >>"$GITHUB_PATH"
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
+      - uses: ./.github/actions/build-tools
       # Unlike .ci/run, this allows skips: the tests' Kubernetes needs cgroup v1, which these runners lack.
       - run: ./minos test --all
       - uses: actions/upload-artifact@v7

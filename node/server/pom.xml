@@ -5,10 +5,6 @@
   <artifactId>node</artifactId>
   <name>Minos reference node</name>
   <description>The reference node: its core behind a log on disk and etcd's API.</description>
-  <properties>
-    <!-- only for tests: jetcd uses the unshaded grpc-netty, which needs 4.2 -->
-    <netty.version>4.2.21.Final</netty.version>
-  </properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>node-core</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
@@ -59,7 +55,7 @@
     <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
       <configuration>
         <importPaths><importPath>${project.basedir}/../../client/src/main/proto</importPath></importPaths>
-        <binaryMavenPlugins><binaryMavenPlugin><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></binaryMavenPlugin></binaryMavenPlugins>
+        <plugins><plugin kind="binary-maven"><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></plugin></plugins>
       </configuration>
       <executions>
         <!-- etcd's services; their messages are the core's -->

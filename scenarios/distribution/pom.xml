@@ -14,7 +14,7 @@
     <dependency><groupId>io.minos</groupId><artifactId>scenarios</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
   </dependencies>
   <build><plugins>
-    <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version>
+    <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.11.1</version>
       <executions><execution><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals><configuration>
         <outputDirectory>${project.build.directory}</outputDirectory>
         <thirdPartyFilename>LIBRARIES.txt</thirdPartyFilename>

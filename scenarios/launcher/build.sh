@@ -55,11 +55,11 @@ java_major() { "$1" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.
 ensure_build_tools() {
   require_descriptors 512
   local java; java=$(java_command)
-  if [ -z "$java" ] || ! { [ -x "${java%java}javac" ] || command -v javac >/dev/null; } || [ "$(java_major "$java")" -lt 17 ]; then
-    install openjdk-17-jdk-headless || fail "a JDK 17 or newer is needed"
+  if [ -z "$java" ] || ! { [ -x "${java%java}javac" ] || command -v javac >/dev/null; } || [ "$(java_major "$java")" -lt 25 ]; then
+    install openjdk-25-jdk-headless || fail "a JDK 25 or newer is needed"
   fi
-  command -v mvn >/dev/null || install maven || fail "Maven 3.8 or newer is needed"
-  # Java takes the home from the password file, where the user of a container often has none.
+  command -v mvn >/dev/null || fail "there is no mvn on the PATH: please install Maven 3.10 or newer"
+  # Java takes the home from the password file, where the user of a container often has none that can be written.
   if [ -w "${HOME:-}" ] && [ ! -w "$(getent passwd "$UID" 2>/dev/null | cut -d: -f6)" ]; then
     export MAVEN_OPTS="-Duser.home=$HOME ${MAVEN_OPTS:-}"
   fi

@@ -108,7 +108,7 @@ install_stores() {
   fi
   if ! nats-server --version 2>/dev/null | grep -qE 'v2\.(1[1-9]|[2-9][0-9])\.'; then
     say "installing NATS in target/stores"
-    GOBIN="$there/bin" go install github.com/nats-io/nats-server/v2@v2.15.3 >"$state/nats.log" 2>&1 ||
+    GOBIN="$there/bin" go install github.com/nats-io/nats-server/v2@v2.15.4 >"$state/nats.log" 2>&1 ||
       say "go is too old or failed, see $state/nats.log: the runs on NATS are skipped"
   fi
 }

@@ -153,8 +153,6 @@ find_test_programs() {
 bypass_python_shim() {
   local python
   if [[ $(command -v python3) = */shims/python3 ]] && python=$(python3 -c 'import sys; print(sys.executable)'); then
-    [ ! -x /usr/bin/python3 ] || ! /usr/bin/python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
-      python=/usr/bin/python3   # A distribution's build is optimized, unlike that of a version manager.
     mkdir -p "$state/interpreter"
     printf '#!/bin/sh\nexec %q "$@"\n' "$python" >"$state/interpreter/python3"
     chmod +x "$state/interpreter/python3"

@@ -22,7 +22,7 @@
     <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
       <configuration>
         <javaEnabled>false</javaEnabled>
-        <binaryMavenPlugins><binaryMavenPlugin><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></binaryMavenPlugin></binaryMavenPlugins>
+        <plugins><plugin kind="binary-maven"><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></plugin></plugins>
         <sourceDirectories><sourceDirectory>${project.basedir}/../../client/src/main/proto</sourceDirectory></sourceDirectories>
       </configuration></plugin>
   </plugins></build>

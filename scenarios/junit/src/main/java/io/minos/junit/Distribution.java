@@ -28,7 +28,7 @@ final class Distribution {
             return home;
         }
         try {
-            ReportDirectories.make(cache);
+            Files.createDirectories(cache);
             return unpacked(cache, home);
         } catch (IOException e) {
             return temporary(cache + " cannot be written: " + e);

@@ -75,8 +75,8 @@ final class Minos {
     }
 
     /**
-     * gRPC loads Netty's native library if it finds the classes for epoll, although Minos uses only NIO. Java 24 and
-     * newer warn of that, and both the flag and the property against it would change the tests' whole JVM.
+     * gRPC loads Netty's native library if it finds the classes for epoll, although Minos uses only NIO. Java
+     * warns of that, and both the flag and the property against it would change the tests' whole JVM.
      */
     private static final class WithoutNativeTransport extends URLClassLoader {
         private static final String EPOLL = "io.grpc.netty.shaded.io.netty.channel.epoll.";

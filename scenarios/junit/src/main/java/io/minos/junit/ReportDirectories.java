@@ -45,7 +45,7 @@ record ReportDirectories(Path parent) {
             try {
                 setViolationAside(directory);
                 delete(directory);
-                make(parent);
+                Files.createDirectories(parent);
             } catch (IOException e) {
                 throw new MinosException("reports cannot be written to " + parent.toAbsolutePath() + " (" + e + "): set " + PARAMETER + " to a directory that can be written", e);
             }
@@ -82,13 +82,6 @@ record ReportDirectories(Path parent) {
             return new ObjectMapper().readTree(result.toFile()).path("verdict").asText().equalsIgnoreCase("INVALID");
         } catch (IOException damaged) {
             return false;
-        }
-    }
-
-    /** {@link Files#createDirectories} of JDK 17 refuses a link to a directory. */
-    static void make(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
         }
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Java 24 and newer warn of a native library in the tests' JVM. Older ones only show it in the memory map. */
+/** Java warns of a native library in the tests' JVM. */
 @Timeout(180)
 class NativeLibrariesTest {
     @RegisterExtension

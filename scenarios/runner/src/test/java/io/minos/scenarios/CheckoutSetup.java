@@ -28,7 +28,7 @@ public final class CheckoutSetup implements LauncherSessionListener {
             Path arguments = directory.resolve("java.args");
             Stream.of(directory, arguments).forEach(path -> path.toFile().deleteOnExit());
             Stream<String> modules = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                    .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-Dchronicle."));
+                    .filter(flag -> flag.startsWith("--") || flag.startsWith("-Dchronicle."));
             Files.write(arguments, Stream.concat(modules, Stream.of("-XX:TieredStopAtLevel=1", "-cp",
                     '"' + System.getProperty("java.class.path") + '"', "io.minos.node.runtime.Main")).toList());
             return System.getProperty("java.home") + "/bin/java @" + arguments;

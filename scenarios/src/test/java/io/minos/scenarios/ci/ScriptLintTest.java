@@ -66,7 +66,8 @@ class ScriptLintTest {
         assumeTrue(Files.isExecutable(TOOLS.resolve("mypy")), "ruff and mypy are not in " + TOOLS);
         List<String> sources = sources(".py");
 
-        run(Manual.ROOT, sources, TOOLS + "/ruff", "check", "--no-cache", "--line-length=120", "--extend-select=E501");
+        run(Manual.ROOT, sources, TOOLS + "/ruff", "check", "--no-cache", "--target-version=py315", "--line-length=120",
+                "--extend-select=E501");
         run(Manual.ROOT, sources, TOOLS + "/mypy", "--strict", "--explicit-package-bases", "--cache-dir=/dev/null");
     }
 

@@ -32,7 +32,7 @@ public record MadeUpCheckout(Path home) {
               case $word in
                 -XX:DumpLoadedClassList=*) echo some/Class >"${word#*=}"; exit ;;
                 -Xshare:dump) eval "${JAVA_RECORDS:-}"; last=${!#}; echo archive >"${last#*=}"; exit ;;
-                -XshowSettings:properties) echo "  java.specification.version = 17"; exit ;;
+                -XshowSettings:properties) echo "  java.specification.version = 25"; exit ;;
               esac
             done
             printf '%s\\n' "$@" >"${0%/*}/../../java.log"

@@ -37,7 +37,7 @@ class NodeClassListTest {
         Set<String> shipped = Set.copyOf(Files.readAllLines(SHIPPED));
         List<String> loaded = recorded.stream().filter(line -> !line.matches(OF_THE_JDK)).toList();
         assertThat(loaded.stream().filter(name -> !shipped.contains(name)).count())
-                .as("classes that %s lacks; run this test on JDK 17 with -Drewrite=true", SHIPPED)
+                .as("classes that %s lacks; run this test on JDK 25 with -Drewrite=true", SHIPPED)
                 .isLessThan(loaded.size() / 10);
     }
 }

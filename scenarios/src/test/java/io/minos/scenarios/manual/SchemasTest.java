@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
@@ -56,7 +57,8 @@ class SchemasTest {
     Path directory;
 
     private static List<String> errors(FileFormat format, JsonNode file) {
-        return SCHEMAS.computeIfAbsent(format, absent -> VALIDATOR.getSchema(format.schema())).validate(file).stream()
+        return SCHEMAS.computeIfAbsent(format, absent -> VALIDATOR.getSchema(format.schema()))
+                .validate(file.toString(), InputFormat.JSON).stream()
                 .map(String::valueOf).toList();
     }
 
@@ -99,7 +101,7 @@ class SchemasTest {
         assertThat(Files.readString(shipped).equals(format.schema())).as("run this test with -Drewrite=true").isTrue();
         // The validator has the schema of schemas among its resources.
         assertThat(VALIDATOR.getSchema(SchemaLocation.of(SpecificationVersion.DRAFT_7.getDialectId()))
-                .validate(new ObjectMapper().readTree(shipped.toFile()))).isEmpty();
+                .validate(Files.readString(shipped), InputFormat.JSON)).isEmpty();
     }
 
     @ParameterizedTest

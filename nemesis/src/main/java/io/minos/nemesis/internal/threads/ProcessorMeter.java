@@ -98,7 +98,7 @@ public final class ProcessorMeter implements AutoCloseable {
 
     private void sample(Object user, Role role, boolean allThreads) {
         long now = user instanceof Process process ? (process.isAlive() ? treeNanos(process.pid(), allThreads) : 0)
-                : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).getId());
+                : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).threadId());
         synchronized (this) {
             nanos.merge(role, Math.max(0, now - sampledNanos.getOrDefault(user, 0L)), Long::sum);
             sampledNanos.merge(user, Math.max(0, now), Math::max);

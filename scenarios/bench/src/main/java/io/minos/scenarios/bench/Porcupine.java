@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class Porcupine implements AutoCloseable {
     static final String VERSION = "v1.3.0";
     private static final Duration BUILT_WITHIN = Duration.ofMinutes(5);
-    private static final String MODULE = "module minos.io/porcupine\n\ngo 1.20\n\nrequire github.com/anishathalye/porcupine " + VERSION + "\n";
+    private static final String MODULE = "module minos.io/porcupine\n\ngo 1.27\n\nrequire github.com/anishathalye/porcupine " + VERSION + "\n";
 
     /** @param nanos of the check alone */
     record Told(Verdict verdict, long nanos) {}

@@ -50,7 +50,7 @@ public final class DescriptorLimit implements Consumer<Event> {
     }
 
     /**
-     * Starts a process, unless few descriptors are left. If JDK 17 runs out of them within a start, the JVM may be
+     * Starts a process, unless few descriptors are left. If the JVM runs out of them within a start, it may be
      * unable to load its own classes afterwards, and then crashes.
      */
     static Process start(ProcessBuilder builder) throws IOException {

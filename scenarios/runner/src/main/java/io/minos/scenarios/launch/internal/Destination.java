@@ -26,7 +26,7 @@ public final class Destination {
     /** A new directory in {@code parent}. Two runs of one seed may begin in the same second: then the second one's name ends with -2. */
     public static Path fresh(Path parent, String name) {
         try {
-            made(parent);
+            Files.createDirectories(parent);
             for (int twin = 1; ; twin++) {
                 Path directory = parent.resolve(twin == 1 ? name : name + "-" + twin);
                 try {
@@ -43,7 +43,7 @@ public final class Destination {
     /** A new directory in {@code parent}, to be deleted when the command is over. */
     public static Path temporary(Path parent) {
         try {
-            made(parent);
+            Files.createDirectories(parent);
             return Files.createTempDirectory(parent, "bench-");
         } catch (IOException e) {
             throw unusable(e, ELSEWHERE);
@@ -56,7 +56,7 @@ public final class Destination {
             throw new ScenarioException(directory + " is a file; give a directory that is new or empty");
         }
         try {
-            made(directory);
+            Files.createDirectories(directory);
             boolean isHandedOver = RootlessRun.isChild() || directory.toString().equals(System.getenv(CLAIMED));
             try (Stream<Path> entries = Files.list(directory)) {
                 // The parent of a rootless run has claimed the directory, and a hunt has put its scenario there.
@@ -89,7 +89,7 @@ public final class Destination {
     /** A directory for reports that replace older ones. It is refused if the user has a file with one of these names. */
     public static Path shared(Path directory, List<String> names) {
         try {
-            made(directory);
+            Files.createDirectories(directory);
             for (String name : names) {
                 if (new OutputDirectory(directory).isForeign(name)) {
                     throw new ScenarioException(directory.resolve(name) + " was not written by this command, or has"
@@ -99,13 +99,6 @@ public final class Destination {
             return directory;
         } catch (IOException e) {
             throw unusable(e, "; give another --out");
-        }
-    }
-
-    /** {@link Files#createDirectories} of JDK 17 refuses a link to a directory. */
-    private static void made(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
         }
     }
 

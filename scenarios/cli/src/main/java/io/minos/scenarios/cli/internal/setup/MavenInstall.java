@@ -65,7 +65,7 @@ public final class MavenInstall {
 
     private static Path repository(List<String> arguments) {
         if (arguments.isEmpty()) {
-            return MavenSettings.localRepository(MavenSettings.userHome(), System.getenv());
+            return MavenSettings.localRepository(Path.of(System.getProperty("user.home")), System.getenv());
         } else if (arguments.size() > 1 || !arguments.get(0).startsWith(OPTION) || arguments.get(0).equals(OPTION)) {
             throw new ScenarioException("install takes only " + OPTION + "DIR (got " + String.join(" ", arguments)
                     + ")");

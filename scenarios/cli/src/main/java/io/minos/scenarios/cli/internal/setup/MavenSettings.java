@@ -21,12 +21,6 @@ final class MavenSettings {
 
     private MavenSettings() {}
 
-    /** Java 17 takes the home from the password file, where the user of a container often has none. */
-    static Path userHome() {
-        Path home = Path.of(System.getProperty("user.home"));
-        return home.isAbsolute() ? home : Path.of(System.getenv().getOrDefault("HOME", home.toString()));
-    }
-
     static Path localRepository(Path userHome, Map<String, String> environment) {
         Path settings = userHome.resolve(".m2/settings.xml");
         String configured = Files.exists(settings) ? configured(settings) : "";
