@@ -32,6 +32,7 @@ properties:
   allowLocalInfile: false
   connectTimeout: 5000
   socketTimeout: 60000
+  sslMode: disable    # Servers before 11.4 have no certificate by default. A URL's own sslMode overrides this.
 refusedUrls:
   '(?i)[?&](pool|permitRedirect)(?!=false)\b': the driver must not pool or redirect connections; remove that property
   '(?i)[?&]useAffectedRows(?!=false)\b': useAffectedRows hides whether an update has found its row; remove it
