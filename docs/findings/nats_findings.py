@@ -23,11 +23,10 @@ import traceback
 import urllib.request
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import nats  # type: ignore[import-not-found]
 
-T = TypeVar("T")
 NODES = (1, 2, 3)
 CLIENT, ROUTE, MONITOR = 14220, 16220, 18220
 COMMITTED = 500
@@ -75,7 +74,7 @@ class Cluster:
             self.servers[node].wait()
 
 
-async def eventually(attempt: Callable[[], Awaitable[T]]) -> T:
+async def eventually[T](attempt: Callable[[], Awaitable[T]]) -> T:
     for _ in range(60):
         try:
             return await attempt()

@@ -56,7 +56,7 @@ export class Display {
     for (const name of CONTROLS)
       if (document.activeElement !== field(name) || field(name).type !== 'search') field(name).value = view[name];
     const filtered = Object.entries(NO_FILTER).some(
-      ([name, value]) => view[/** @type {keyof NO_FILTER} */ (name)] !== value,
+      ([name, value]) => view[/** @type {keyof typeof NO_FILTER} */ (name)] !== value,
     );
     let events = 0;
     if (filtered) for (const row of rows) if (run.operations.outcome[row] === EVENT) events++;

@@ -38,7 +38,8 @@ final class PrivateEngine implements AutoCloseable {
         builder.environment().put("ROOT", Manual.ROOT.toString());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         builder.environment().put("MINOS", Path.of(System.getProperty("java.home"), "bin", "java")
-                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData " + Main.class.getName());
+                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --enable-native-access=ALL-UNNAMED "
+                + "--sun-misc-unsafe-memory-access=allow " + Main.class.getName());
         shell = builder.start();
     }
 

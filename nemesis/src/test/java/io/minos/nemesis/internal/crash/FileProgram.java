@@ -205,7 +205,7 @@ final class FileProgram {
         String flags = pick("0", "0", "0", "0", "0", "0", "os.O_DSYNC", "os.O_SYNC");
         emit(pick("os.pwrite(%s, %s, %d)", "os.writev(at(%1$s, %3$d), [%2$s])",
                 "os.sendfile(at(%1$s, %3$d), source(%2$s), 0, %4$d)",
-                "os.copy_file_range(source(%2$s), %1$s, %4$d, None, %3$d)",
+                "assert libc.copy_file_range(source(%2$s), None, %1$s, ctypes.byref(L(%3$d)), L(%4$d), 0) == %4$d",
                 "os.splice(pipe(%2$s), %1$s, %4$d, None, %3$d)"),
                 "f('" + path + "', " + flags + ")", data(cells), from * CELL, cells * CELL);
         file.fill(from, from + cells, lines.size());

@@ -46,7 +46,7 @@ class StorageQuotaTest {
 
     private static long usedHeap() {
         long least = Long.MAX_VALUE;
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 4; i++) { // The serial collector leaves garbage in place, except at every fourth collection.
             System.gc();
             least = Math.min(least, Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
         }

@@ -6,11 +6,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.minos.node.apply.Proposals;
 import io.minos.node.raft.Message;
 import io.minos.node.replica.Effects.Outcome;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,13 +44,24 @@ class SimulatedClusterTest {
         Path installed = Path.of("/usr/lib/jvm");
         if (Files.isDirectory(installed)) {
             try (Stream<Path> homes = Files.list(installed)) {
-                homes.filter(home -> !Files.isSymbolicLink(home) && Files.isExecutable(home.resolve("bin/java"))).sorted().forEach(javas::add);
+                homes.filter(home -> !Files.isSymbolicLink(home) && Files.isExecutable(home.resolve("bin/java")))
+                        .filter(SimulatedClusterTest::runsMinos).sorted().forEach(javas::add);
             }
         }
         List<String> expected = List.of(String.valueOf(EventHash.of(7)), String.valueOf(EventHash.of(8)));
         for (Path java : javas.stream().distinct().toList()) {
             assertThat(eventHashes(java, 7, 8)).as(java.toString()).isEqualTo(expected);
         }
+    }
+
+    private static boolean runsMinos(Path java) {
+        var release = new Properties();
+        try (var in = Files.newInputStream(java.resolve("release"))) {
+            release.load(in);
+        } catch (IOException e) {
+            return false;
+        }
+        return Integer.parseInt(release.getProperty("JAVA_VERSION").replaceFirst("\"(\\d+).*", "$1")) >= 25;
     }
 
     /** Interpreted there, and compiled here: arithmetic must not depend on that. */

@@ -106,7 +106,7 @@ final class StatelessRules {
         List<KeyValue> kvs = range.kvs();
         int direction = read.order() == Request.SortOrder.DESCEND ? -1 : 1;
         return when(read.target() == Request.SortTarget.KEY && IntStream.range(1, kvs.size())
-                .anyMatch(i -> kvs.get(i - 1).key().compareTo(kvs.get(i).key()) * direction > 0), "is not sorted");
+                .anyMatch(i -> Integer.signum(kvs.get(i - 1).key().compareTo(kvs.get(i).key())) * direction > 0), "is not sorted");
     }
 
     private Optional<String> keyValues(List<KeyValue> kvs, KeyRange requested, boolean hasValues, long index) {
