@@ -28,7 +28,8 @@ class NodeClassListTest {
         Question.Ended built = Question.run(List.of(Manual.ROOT + "/minos", "build"), Duration.ofMinutes(20));
         assertThat(built.status()).as(built.text()).hasValue(0);
         List<String> recorded = Files.readAllLines(Manual.ROOT.resolve("target/node.classes")).stream()
-                .filter(line -> !line.startsWith("#")).map(line -> line.replaceFirst(" id: \\d+$", ""))
+                // A line with @cp has indexes into a constant pool, which any change to its class shifts.
+                .filter(line -> !line.startsWith("#") && !line.startsWith("@cp ")).map(line -> line.replaceFirst(" id: \\d+$", ""))
                 .distinct().sorted().toList();
         if (Boolean.getBoolean("rewrite")) {
             Files.write(SHIPPED, recorded);
