@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +76,10 @@ final class Bystander implements AutoCloseable {
     /** Returns all values that the statements select on a new connection. */
     static List<String> sql(String url, String... statements) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Connection connection = DriverManager.getConnection(url, "admin", PASSWORD);
+        var properties = new Properties();
+        // MariaDB's driver would demand TLS, and PostgreSQL's ignores this name.
+        properties.putAll(Map.of("user", "admin", "password", PASSWORD, "sslMode", "disable"));
+        try (Connection connection = DriverManager.getConnection(url, properties);
                 Statement statement = connection.createStatement()) {
             for (String text : statements) {
                 ResultSet rows = statement.execute(text) ? statement.getResultSet() : null;
