@@ -26,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -203,6 +205,20 @@ class ArrowsTest {
     @Test
     void only_a_stores_own_package_knows_what_is_particular_to_it() {
         assertNoUse(within("scenarios.store scenarios.bench scenarios.sim").negate(), within("scenarios.store.etcd"));
+    }
+
+    /**
+     * On two processors the common pool has one thread. If it waits for a lock whose holder waits for
+     * {@link Process#onExit}, both hang. The listed classes only compute there, or hand the work to a thread.
+     */
+    @Test
+    void nothing_waits_in_the_common_pool_or_for_it() {
+        assertThat(minos.stream().filter(within("node scenarios.bench").negate())
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(call -> call.getName().matches("onExit|parallelStream") ? call.getTargetOwner().getName().startsWith("java.")
+                        : call.getName().endsWith("Async") && call.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                                && !call.getTarget().getRawParameterTypes().getLast().isEquivalentTo(Executor.class))
+                .map(call -> call.getOriginOwner().getSimpleName())).containsOnly("PartSpool", "Shelf", "LauncherProcess");
     }
 
     /** The other classes write what is masked already, or what has nothing of the user's, such as ports. */

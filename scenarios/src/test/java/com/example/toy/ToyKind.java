@@ -98,7 +98,7 @@ public final class ToyKind implements StoreKind, StoreProgram {
     private record Client(int port, Duration timeout) implements Store {
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-            return CompletableFuture.supplyAsync(() -> asked(operation)).completeOnTimeout(problem("timeout"), timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return CompletableFuture.supplyAsync(() -> asked(operation), Thread.ofPlatform().daemon()::start).completeOnTimeout(problem("timeout"), timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
 
         private Outcome<Answer> asked(Operation operation) {

@@ -84,7 +84,7 @@ class HistoryTest {
         History history = Notation.history("0 w x 1");
 
         String slow = history.derived(String.class, whole -> "saw " + CompletableFuture
-                .supplyAsync(() -> whole.derived(Long.class, same -> 7L)).orTimeout(30, TimeUnit.SECONDS).join());
+                .supplyAsync(() -> whole.derived(Long.class, same -> 7L), Thread.ofPlatform().daemon()::start).orTimeout(30, TimeUnit.SECONDS).join());
 
         assertThat(slow).isEqualTo("saw 7");
         assertThat(history.<Long>derived(Long.class, same -> 8L)).isEqualTo(7);

@@ -1,6 +1,7 @@
 package io.minos.nemesis.disk;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.Commands;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -92,7 +93,7 @@ record NamespaceDisks(Kind kind, Path directory, List<String> nodes, long bytesE
         CompletableFuture<String> line = CompletableFuture.supplyAsync(() -> {
             BufferedReader reader = new BufferedReader(process.inputReader(StandardCharsets.UTF_8));
             return reader.lines().findFirst().orElse("");
-        });
+        }, task -> Daemons.start("disks", task));
         try {
             return line.get(SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

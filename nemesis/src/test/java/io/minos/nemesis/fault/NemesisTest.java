@@ -597,7 +597,7 @@ final class NemesisTest {
             while (!done.get()) {
                 writeAndFree(file);
             }
-        });
+        }, Thread.ofPlatform().daemon()::start);
         cluster.raiseAlarm("n2");
         for (int i = 0; i < 20; i++) {
             ActiveFault fault = nemesis.inject(spec(FaultKind.DISK_FULL, "n2"));

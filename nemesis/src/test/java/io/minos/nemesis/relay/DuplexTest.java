@@ -87,7 +87,7 @@ final class DuplexTest {
             await(read);
             received.complete(socket.getInputStream().readAllBytes());
         }); TcpClient client = through(server)) {
-            CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> sendAll(client, sent));
+            CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> sendAll(client, sent), Thread.ofPlatform().daemon()::start);
             awaitStandstill();
             assertThat(offered.get()).as("not all is taken in while nobody reads").isLessThan(sent.length);
             assertThat(sender).isNotDone();

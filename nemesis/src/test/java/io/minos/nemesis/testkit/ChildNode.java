@@ -53,7 +53,7 @@ public final class ChildNode implements AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-        }).get(SECONDS_MAX, TimeUnit.SECONDS);
+        }, Thread.ofPlatform().daemon()::start).get(SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     private String command(String line) throws Exception {

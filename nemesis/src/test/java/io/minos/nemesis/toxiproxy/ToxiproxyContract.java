@@ -215,7 +215,7 @@ abstract class ToxiproxyContract {
     void bytes_arrive_unchanged_both_ways() throws Exception {
         byte[] sent = bytes(3_000_000, 1);
         TcpClient connection = connect();
-        CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> sendAll(connection, sent));
+        CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> sendAll(connection, sent), Thread.ofPlatform().daemon()::start);
         assertThat(connection.read(sent.length)).isEqualTo(sent);
         sender.get(20, TimeUnit.SECONDS);
     }
@@ -435,14 +435,14 @@ abstract class ToxiproxyContract {
     void toxics_come_and_go_without_losing_a_byte() throws Exception {
         TcpClient connection = connected();
         byte[] sent = bytes(2_000_000, 4);
-        CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> sendAll(connection, sent));
+        CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> sendAll(connection, sent), Thread.ofPlatform().daemon()::start);
         CompletableFuture<byte[]> received = CompletableFuture.supplyAsync(() -> {
             try {
                 return connection.read(sent.length);
             } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
             }
-        });
+        }, Thread.ofPlatform().daemon()::start);
         for (int i = 0; i < 3; i++) {
             proxy.toxics().latency("late", ToxicDirection.UPSTREAM, 5).setJitter(3);
             proxy.toxics().slicer("slices", ToxicDirection.UPSTREAM, 5000, 10);

@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
 
-/** Creates threads that do not keep the JVM from ending. */
+/**
+ * Creates threads that do not keep the JVM from ending. Whatever waits needs one of these: on two processors, Java's
+ * common pool has a single thread, which all its users share.
+ */
 public final class Daemons {
     private Daemons() {}
 
@@ -23,6 +26,18 @@ public final class Daemons {
         Thread thread = named(name).newThread(task);
         thread.start();
         return thread;
+    }
+
+    /** Runs the action once the process has ended. {@link Process#onExit} would do that in the common pool. */
+    public static void afterExit(Process process, Runnable action) {
+        start("process-exit", () -> {
+            try {
+                process.waitFor();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException("no other thread knows this one", e);
+            }
+            action.run();
+        });
     }
 
     /** Runs each task on a thread of its own, and waits for all, even if interrupted. It throws the first failure. */

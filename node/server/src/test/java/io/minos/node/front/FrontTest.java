@@ -123,7 +123,7 @@ class FrontTest {
             } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
             }
-        });
+        }, Thread.ofPlatform().daemon()::start);
         await().until(() -> !backend.held.isEmpty());
         @SuppressWarnings("unchecked")
         CompletableFuture<PutResponse> held = (CompletableFuture<PutResponse>) backend.held.get(0);

@@ -30,7 +30,7 @@ class RoundTest {
         round.begin();
         Round.defer(() -> done.add("step"));
 
-        CompletableFuture.runAsync(round::end).get(10, TimeUnit.SECONDS);
+        CompletableFuture.runAsync(round::end, Thread.ofPlatform().daemon()::start).get(10, TimeUnit.SECONDS);
 
         assertThat(done).containsExactly("step");
         assertThat(Round.defer(() -> done.add("lost"))).isFalse();

@@ -47,7 +47,7 @@ class ClientCertificateTest {
             client.setSoTimeout(DEADLINE_MILLIS);
             server.setSoTimeout(DEADLINE_MILLIS);
             server.setNeedClientAuth(true);
-            var dialing = CompletableFuture.runAsync(client::getSession);
+            var dialing = CompletableFuture.runAsync(client::getSession, Thread.ofPlatform().daemon()::start);
             server.startHandshake();
             dialing.join();
             client.shutdownOutput(); // Closing waits for the other side's close_notify.

@@ -404,7 +404,7 @@ class HttpPeerTransportTest {
     @Test
     void a_call_is_answered() throws Exception {
         Member b = alone(2);
-        b.transport.serve("echo", body -> CompletableFuture.supplyAsync(() -> body.concat(ByteString.copyFromUtf8("!"))));
+        b.transport.serve("echo", body -> CompletableFuture.supplyAsync(() -> body.concat(ByteString.copyFromUtf8("!")), Thread.ofPlatform().daemon()::start));
         Member a = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
         for (int i = 0; i < 20; i++) {
             assertThat(a.transport.call(2, "echo", ByteString.copyFromUtf8("hi" + i), Duration.ofSeconds(10)).get(10, TimeUnit.SECONDS).toStringUtf8()).isEqualTo("hi" + i + "!");

@@ -39,6 +39,7 @@ import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.members.DeclaredOperators;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.surge.Surges;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Ports;
@@ -137,7 +138,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
     public ManagedCluster(ClusterSpec spec) throws IOException {
         this.spec = spec;
-        digest = CompletableFuture.supplyAsync(() -> Sha256.factsOfBuild(spec.program()));
+        digest = CompletableFuture.supplyAsync(() -> Sha256.factsOfBuild(spec.program()),
+                task -> Daemons.start("digest", task));
         // This comes before ports are chosen: a program may take a while to answer, and others take ports meanwhile.
         Set<String> withheld = spec.program().withheld(System.getenv().keySet());
         Files.createDirectories(spec.directory());
@@ -276,7 +278,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
         @Override
         public void abandonNodes() {
-            roster.all().parallelStream().forEach(member -> member.process().abandon());
+            roster.abandonAll();
         }
     }
 
@@ -625,7 +627,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         boolean interrupted = Thread.interrupted(); // Closing waits for threads and processes to end.
         try {
             processes.stopRecording();
-            roster.all().parallelStream().forEach(member -> member.process().abandon());
+            roster.abandonAll();
             store.close();
             placement.close();
             atShutdown.cancel();
@@ -641,7 +643,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     /** The JVM goes down, perhaps by Ctrl-C: no process may outlive it, and no disk stay mounted. */
     private void abandon() {
-        roster.all().parallelStream().forEach(member -> member.process().abandon());
+        roster.abandonAll();
         try {
             placement.close();
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.OlderProfiles;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
@@ -119,7 +120,7 @@ class NodeProcess {
         }
         process = started;
         ProcessorMeter.assign(started.root(), ProcessorMeter.Role.NODES);
-        started.root().onExit().thenAccept(ended -> exited(started, stamps));
+        Daemons.afterExit(started.root(), () -> exited(started, stamps));
         return true;
     }
 

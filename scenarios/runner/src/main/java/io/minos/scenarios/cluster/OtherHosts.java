@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
@@ -183,7 +184,7 @@ final class OtherHosts implements Placement {
     }
 
     private void leave() {
-        seats.values().parallelStream().forEach(seat -> seat.kept().letGo());
+        Daemons.runSideBySide("let-go", seats.values().stream().<Runnable>map(seat -> seat.kept()::letGo).toList());
         claimed.close();
     }
 }

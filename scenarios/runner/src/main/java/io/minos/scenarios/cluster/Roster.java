@@ -91,6 +91,11 @@ final class Roster {
         stopping.forEach(CompletableFuture::join);
     }
 
+    /** Ends all nodes at once, as {@link NodeProcess#abandon} does. */
+    void abandonAll() {
+        Daemons.runSideBySide("abandon-node", all().stream().<Runnable>map(member -> member.process()::abandon).toList());
+    }
+
     /** Without one most stores serve nobody: the first nodes of a cluster that was killed whole cannot be waited for. */
     boolean quorumRuns() {
         boolean stateless = ClusterShape.of(founders.get(0).start().program()).isStateless();

@@ -162,11 +162,6 @@ final class Reaper extends Process {
     }
 
     @Override
-    public CompletableFuture<Process> onExit() {
-        return perl.onExit().thenApply(ended -> this);
-    }
-
-    @Override
     public int exitValue() {
         return perl.exitValue();
     }

@@ -165,7 +165,9 @@ public final class CommandLauncher implements AutoCloseable {
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.
             TiedProcess process = AssertionCollector.start(builder, log, TiedProcess::start);
-            CompletableFuture.anyOf(process.root().onExit(), closed)
+            var exited = new CompletableFuture<Boolean>();
+            Daemons.afterExit(process.root(), () -> exited.complete(true));
+            CompletableFuture.anyOf(exited, closed)
                     .completeOnTimeout("", workload.timeout().toMillis(), TimeUnit.MILLISECONDS).join();
             boolean ended = !process.root().isAlive();
             process.end();

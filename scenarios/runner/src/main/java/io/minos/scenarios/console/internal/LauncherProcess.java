@@ -40,7 +40,7 @@ public final class LauncherProcess {
      */
     public static void follow() {
         pid().ifPresent(pid -> ProcessHandle.of(pid).ifPresentOrElse(
-                launcher -> launcher.onExit().thenRun(() -> exitIfGone(pid)),
+                launcher -> launcher.onExit().thenRun(() -> Daemons.start("launcher", () -> exitIfGone(pid))),
                 () -> System.exit(ExitCodes.HARNESS_FAILED)));
     }
 

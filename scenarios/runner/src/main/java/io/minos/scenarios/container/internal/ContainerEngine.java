@@ -96,7 +96,9 @@ public record ContainerEngine(List<String> command, List<String> compose) {
                     // The command has ended early, and its status says why.
                 }
             });
-            if (process.onExit().get(within.toMillis(), TimeUnit.MILLISECONDS).exitValue() != 0) {
+            if (!process.waitFor(within)) {
+                throw new TimeoutException();
+            } else if (process.exitValue() != 0) {
                 String said = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
                 throw new IOException(what + " failed: " + said.lines()
                         .filter(line -> !line.isBlank()).reduce((earlier, last) -> last)

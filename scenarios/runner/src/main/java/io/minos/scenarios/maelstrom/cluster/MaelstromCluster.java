@@ -15,6 +15,7 @@ import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.disk.StoppedFiles;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
@@ -158,7 +159,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
             Path data = Files.createDirectories(data(node));
             TalkingProgram process = TalkingProgram.start(program.command(), log(node), program.directory(),
                     Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.of(build.watch(source)));
-            process.process().onExit().thenRun(new LogStamper(log(node))::close);
+            Daemons.afterExit(process.process(), new LogStamper(log(node))::close);
             ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
             running.put(node,
                     new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));

@@ -2,6 +2,7 @@ package io.minos.scenarios.store.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.scenario.Programs;
@@ -143,6 +144,6 @@ final class Adapters implements Closeable {
     @Override
     public void close() {
         closed = true;
-        all.parallelStream().forEach(this::end);
+        Daemons.runSideBySide("end-adapter", all.stream().<Runnable>map(adapter -> () -> end(adapter)).toList());
     }
 }

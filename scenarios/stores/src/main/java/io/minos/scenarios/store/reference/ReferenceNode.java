@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,8 +124,10 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         public List<ObjectNode> raftLogs(Map<String, Path> data, Path scratch) {
             var tool = new RaftLogs(command, scratch);
             // Each takes a JVM's start, so they are read side by side.
-            return List.copyOf(data.entrySet()).parallelStream()
-                    .flatMap(node -> raftLog(tool, node.getKey(), node.getValue()).stream()).toList();
+            return data.entrySet().stream()
+                    .gather(Gatherers.mapConcurrent(Runtime.getRuntime().availableProcessors(),
+                            node -> raftLog(tool, node.getKey(), node.getValue())))
+                    .flatMap(Optional::stream).toList();
         }
 
         private Optional<ObjectNode> raftLog(RaftLogs tool, String node, Path data) {

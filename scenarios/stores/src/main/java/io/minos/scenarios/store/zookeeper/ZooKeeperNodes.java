@@ -98,7 +98,8 @@ final class ZooKeeperNodes implements StoreNodes {
     /** A leader that was cut off says so for a while; its successor has a later epoch, with which the numbers of changes begin. */
     @Override
     public Optional<Leader> leader() {
-        List<CompletableFuture<Optional<Leader>>> asked = servers.keySet().stream().filter(runs).map(node -> CompletableFuture.supplyAsync(() -> leading(node))).toList();
+        List<CompletableFuture<Optional<Leader>>> asked = servers.keySet().stream().filter(runs)
+                .map(node -> CompletableFuture.supplyAsync(() -> leading(node), Thread.ofPlatform().daemon()::start)).toList();
         return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).max(Comparator.comparingLong(Leader::term));
     }
 
