@@ -3,7 +3,6 @@ package io.minos.nemesis.process;
 import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -32,10 +31,8 @@ public final class DefaultSignals {
     private static boolean isSupported() {
         try {
             Process trial = new ProcessBuilder(Stream.concat(ENV.stream(), Stream.of("true")).toList()).start();
-            var status = new CompletableFuture<Integer>();
-            Daemons.afterExit(trial, () -> status.complete(trial.exitValue()));
             // Unlike waitFor, join cannot be interrupted, which would decide this wrongly for the life of the JVM.
-            return status.orTimeout(10, TimeUnit.SECONDS).join() == 0;
+            return Daemons.exitStatus(trial).orTimeout(10, TimeUnit.SECONDS).join() == 0;
         } catch (IOException | CompletionException e) {
             return false;
         }

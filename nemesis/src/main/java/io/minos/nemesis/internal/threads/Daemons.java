@@ -40,6 +40,13 @@ public final class Daemons {
         });
     }
 
+    /** A static initializer may wait for this. It must not wait for its own class's lambda on another thread. */
+    public static CompletableFuture<Integer> exitStatus(Process process) {
+        var status = new CompletableFuture<Integer>();
+        afterExit(process, () -> status.complete(process.exitValue()));
+        return status;
+    }
+
     /** Runs each task on a thread of its own, and waits for all, even if interrupted. It throws the first failure. */
     public static void runSideBySide(String name, List<Runnable> tasks) {
         try {

@@ -165,9 +165,7 @@ public final class CommandLauncher implements AutoCloseable {
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.
             TiedProcess process = AssertionCollector.start(builder, log, TiedProcess::start);
-            var exited = new CompletableFuture<Boolean>();
-            Daemons.afterExit(process.root(), () -> exited.complete(true));
-            CompletableFuture.anyOf(exited, closed)
+            CompletableFuture.anyOf(Daemons.exitStatus(process.root()), closed)
                     .completeOnTimeout("", workload.timeout().toMillis(), TimeUnit.MILLISECONDS).join();
             boolean ended = !process.root().isAlive();
             process.end();
