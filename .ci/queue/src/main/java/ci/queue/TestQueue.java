@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 final class TestQueue {
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern TEST_CLASS = Pattern.compile("[^$]*(Test|ExamplesRun)\\.class");
+    /** These overload a node on purpose and expect it to answer in time, so they run first, with no other beside them. */
+    private static final Set<String> ALONE = Set.of("io.minos.node.load.FairnessTest");
     private static final String NAMES_OPTION = "-Dtest=";
     private static final long POLL_MILLIS = 200;
 
@@ -37,6 +41,7 @@ final class TestQueue {
     private final boolean strict;
     private final TestNames names;
     private final List<String> javaOptions;
+    private int batches;
 
     /** @param options {@code --strict}, {@code -Dtest=NAMES}, and options for the JVMs of the tests */
     TestQueue(Path home, Selection selection, List<String> options) {
@@ -61,7 +66,12 @@ final class TestQueue {
         // Most tests wait for nodes and faults, so two JVMs share a processor. The deep ones mostly compute.
         int slots = Runtime.getRuntime().availableProcessors() * (selection == Selection.DEEP ? 1 : 2);
         var summary = new Summary(home, out);
-        List<ModuleRun> open = moduleRuns();
+        drain(moduleRuns(ALONE::contains), 1, summary);
+        drain(moduleRuns(name -> !ALONE.contains(name)), slots, summary);
+        return summary.conclude(strict);
+    }
+
+    private void drain(List<ModuleRun> open, int slots, Summary summary) throws IOException, InterruptedException {
         while (!open.isEmpty()) {
             for (ModuleRun ended : open.stream().filter(ModuleRun::hasEnded).toList()) {
                 ended.reportTo(summary);
@@ -71,7 +81,6 @@ final class TestQueue {
             fill(open.stream().filter(ModuleRun::isIdle).toList(), open.stream().allMatch(ModuleRun::isIdle) ? slots : 1);
             Thread.sleep(POLL_MILLIS);
         }
-        return summary.conclude(strict);
     }
 
     private void fill(List<ModuleRun> runs, int slots) throws IOException {
@@ -80,16 +89,16 @@ final class TestQueue {
         if (longest.isPresent() && longest.get().share() > 0) longest.get().startWorker(home, javaOptions, names);
     }
 
-    private List<ModuleRun> moduleRuns() throws IOException {
+    private List<ModuleRun> moduleRuns(Predicate<String> chosen) throws IOException {
         Map<String, Double> seconds = seconds();
         List<ModuleRun> runs = new ArrayList<>();
         for (String module : MODULE.matcher(Files.readString(home.resolve("pom.xml"))).results()
                 .map(found -> found.group(1)).toList()) {
             if (!Files.isDirectory(home.resolve(module).resolve("src/test/java"))) continue;
             for (Selection.Lane lane : selection.lanes(module)) {
-                List<String> classes = classes(module).stream()
+                List<String> classes = classes(module).stream().filter(chosen)
                         .sorted(Comparator.comparing(name -> -seconds.getOrDefault(name, 0.0))).toList();
-                Batch batch = Batch.create(home.resolve("target/tests/" + runs.size()), classes);
+                Batch batch = Batch.create(home.resolve("target/tests/" + batches++), classes);
                 runs.add(new ModuleRun(module, lane, batch, seconds));
             }
         }
