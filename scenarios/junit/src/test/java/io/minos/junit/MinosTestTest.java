@@ -3,6 +3,9 @@ package io.minos.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +87,17 @@ class MinosTestTest {
 
         assertThat(failure(Late.class)).isInstanceOf(TimeoutException.class);
 
-        assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive)).isSubsetOf(before);
+        assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive))
+                .filteredOn(process -> !isHelperOfJvm(process)).isSubsetOf(before);
+    }
+
+    /** The first run that needs this helper starts it. It belongs to no run, and ends with the JVM. */
+    private static boolean isHelperOfJvm(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).startsWith("minos-system-calls");
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     /** Of its one test. */
