@@ -27,7 +27,7 @@ public final class ErrorTable {
      * @param definite whether it proves that the request has no effect
      * @param reason why so
      */
-    public record Row(String name, Predicate<Failure> condition, boolean definite, String reason) {}
+    record Row(String name, Predicate<Failure> condition, boolean definite, String reason) {}
 
     private static final int DEADLINE_EXCEEDED = 4;
     private static final int UNIMPLEMENTED = 12;
@@ -36,7 +36,7 @@ public final class ErrorTable {
             Pattern.compile("unknown (service|method) .*|method \\w+ not implemented|Method not found: .*|Method \\S+ is unimplemented");
     private static final String LOOKS_FIRST = "auth/store.go: every change of users and roles looks first, and writes last";
 
-    private static final List<Row> ROWS = List.of(
+    static final List<Row> ROWS = List.of(
             definite("connection-refused", broken(NOT_SENT, REFUSED), "nothing was listening, so no byte was sent"),
             definite("connect-timeout", broken(NOT_SENT, TIMEOUT), "time ran out before there was a connection to send on"),
             definite("not-sent", stage(NOT_SENT), "the connection failed before the first byte of the request"),
@@ -122,10 +122,6 @@ public final class ErrorTable {
             indefinite("unknown-error", f -> true, "the default when in doubt"));
 
     private ErrorTable() {}
-
-    public static List<Row> rows() {
-        return ROWS;
-    }
 
     /** Total: the last row matches everything. */
     public static CallError classify(Failure failure) {

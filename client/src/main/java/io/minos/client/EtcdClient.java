@@ -2,22 +2,10 @@ package io.minos.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.minos.etcd.api.AlarmRequest;
-import io.minos.etcd.api.AlarmResponse;
-import io.minos.etcd.api.DefragmentRequest;
-import io.minos.etcd.api.DefragmentResponse;
-import io.minos.etcd.api.LeaseGrantRequest;
-import io.minos.etcd.api.LeaseGrantResponse;
-import io.minos.etcd.api.LeaseKeepAliveRequest;
-import io.minos.etcd.api.LeaseKeepAliveResponse;
-import io.minos.etcd.api.LeaseRevokeRequest;
-import io.minos.etcd.api.LeaseRevokeResponse;
 import io.minos.etcd.api.MemberListRequest;
 import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.PutResponse;
-import io.minos.etcd.api.RangeRequest;
-import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.StatusRequest;
 import io.minos.etcd.api.StatusResponse;
 import io.minos.etcd.api.WatchCreateRequest;
@@ -157,23 +145,6 @@ public final class EtcdClient implements Endpoint {
         return await(Rpc.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8(value)).build());
     }
 
-    public Outcome<RangeResponse> range(String key) {
-        return await(Rpc.RANGE, RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
-    }
-
-    public Outcome<LeaseGrantResponse> leaseGrant(Duration ttl) {
-        return await(Rpc.LEASE_GRANT, LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build());
-    }
-
-    public Outcome<LeaseRevokeResponse> leaseRevoke(long leaseId) {
-        return await(Rpc.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(leaseId).build());
-    }
-
-    /** One renewal. An answer with TTL 0 means that the lease is gone. */
-    public Outcome<LeaseKeepAliveResponse> leaseKeepAlive(long leaseId) {
-        return await(Rpc.LEASE_KEEP_ALIVE, LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
-    }
-
     public Outcome<MemberListResponse> memberList() {
         return await(Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance());
     }
@@ -208,14 +179,6 @@ public final class EtcdClient implements Endpoint {
     /** Asks for the member's version, which needs no login; empty if it does not answer within the timeout. */
     public CompletableFuture<Optional<String>> version() {
         return page("/version").thenApply(PublicPages::version);
-    }
-
-    public Outcome<AlarmResponse> alarms() {
-        return await(Rpc.ALARM, AlarmRequest.getDefaultInstance());
-    }
-
-    public Outcome<DefragmentResponse> defragment() {
-        return await(Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
     }
 
     @Override

@@ -115,14 +115,14 @@ class ErrorTableTest {
 
     @Test
     void every_row_is_met_by_a_sample_and_gives_its_reason() {
-        assertThat(samples()).extracting(Sample::name).containsAll(ErrorTable.rows().stream().map(ErrorTable.Row::name).toList());
-        assertThat(ErrorTable.rows()).allSatisfy(row -> assertThat(row.reason()).isNotBlank());
-        assertThat(ErrorTable.rows()).extracting(ErrorTable.Row::name).doesNotHaveDuplicates();
+        assertThat(samples()).extracting(Sample::name).containsAll(ErrorTable.ROWS.stream().map(ErrorTable.Row::name).toList());
+        assertThat(ErrorTable.ROWS).allSatisfy(row -> assertThat(row.reason()).isNotBlank());
+        assertThat(ErrorTable.ROWS).extracting(ErrorTable.Row::name).doesNotHaveDuplicates();
     }
 
     @Test
     void the_last_row_takes_everything_and_concludes_nothing() {
-        ErrorTable.Row last = ErrorTable.rows().get(ErrorTable.rows().size() - 1);
+        ErrorTable.Row last = ErrorTable.ROWS.getLast();
 
         assertThat(last.definite()).isFalse();
         assertThat(samples()).allSatisfy(sample -> assertThat(last.condition().test(sample.seen())).isTrue());

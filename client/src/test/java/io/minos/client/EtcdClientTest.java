@@ -1,5 +1,8 @@
 package io.minos.client;
 
+import static io.minos.client.EtcdCalls.leaseKeepAlive;
+import static io.minos.client.EtcdCalls.leaseRevoke;
+import static io.minos.client.EtcdCalls.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -146,7 +149,7 @@ class EtcdClientTest {
     void no_answer_in_time_is_indefinite_for_a_write_and_definite_for_a_read() throws IOException {
         try (var server = new ScriptedServer((n, out, socket) -> {})) {
             assertIndefinite(client(server, SHORT).put("k", "v"), "timeout");
-            assertThat(client(server, SHORT).range("k"))
+            assertThat(range(client(server, SHORT), "k"))
                     .isEqualTo(new Outcome.Fail<RangeResponse>(new CallError("timeout", true, "Total timeout 300 ms elapsed")));
             assertThat(server.requests()).hasSize(2);
         }
@@ -181,7 +184,7 @@ class EtcdClientTest {
         }
         String inStream = "{\"error\":{\"grpc_code\":14,\"http_code\":503,\"message\":\"etcdserver: no leader\",\"http_status\":\"Service Unavailable\"}}";
         try (var server = new ScriptedServer(ScriptedServer.answering(200, inStream))) {
-            assertIndefinite(client(server, LONG).leaseKeepAlive(1), "no-leader");
+            assertIndefinite(leaseKeepAlive(client(server, LONG), 1), "no-leader");
         }
     }
 
@@ -193,7 +196,7 @@ class EtcdClientTest {
             range.addKvsBuilder().setKey(ByteString.copyFromUtf8("key-" + i)).setValue(ByteString.copyFromUtf8("value-" + i)).setModRevision(i);
         }
         try (var server = new ScriptedServer(ScriptedServer.answering(200, new String(ProtoJson.write(range.build()), StandardCharsets.UTF_8)))) {
-            assertThat(client(server, LONG).range("key").orElseThrow()).isEqualTo(range.build());
+            assertThat(range(client(server, LONG), "key").orElseThrow()).isEqualTo(range.build());
         }
     }
 
@@ -237,7 +240,7 @@ class EtcdClientTest {
     void an_answer_needed_and_not_had_is_an_exception_that_says_why() throws IOException {
         try (var server = new ScriptedServer(ScriptedServer.answering(404,
                 "{\"error\":\"etcdserver: requested lease not found\",\"message\":\"etcdserver: requested lease not found\",\"code\":5}"))) {
-            Outcome<?> outcome = client(server, LONG).leaseRevoke(5);
+            Outcome<?> outcome = leaseRevoke(client(server, LONG), 5);
 
             assertThatThrownBy(outcome::orElseThrow).isInstanceOf(CallFailedException.class)
                     .hasMessage("lease-not-found (HTTP 404, code 5, etcdserver: requested lease not found)");

@@ -1,5 +1,8 @@
 package io.minos.client.operation;
 
+import static io.minos.client.EtcdCalls.leaseKeepAlive;
+import static io.minos.client.EtcdCalls.leaseRevoke;
+import static io.minos.client.EtcdCalls.range;
 import static io.minos.client.operation.Operation.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,7 +21,11 @@ import io.minos.client.EtcdConnector;
 import io.minos.client.HttpTransport;
 import io.minos.client.Outcome;
 import io.minos.client.Protocol;
+import io.minos.client.Rpc;
 import io.minos.client.WatchEnd;
+import io.minos.etcd.api.AlarmRequest;
+import io.minos.etcd.api.DefragmentRequest;
+import io.minos.etcd.api.LeaseGrantRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +85,7 @@ class EtcdStoreTest {
                     .returns("request-too-large", CallError::name).returns(true, CallError::definite);
             assertThat(grpc.put("large", "x".repeat(2_200_000)).problem().orElseThrow())
                     .returns("message-too-large", CallError::name).returns(true, CallError::definite);
-            assertThat(grpc.range("large").orElseThrow().getCount()).isZero();
+            assertThat(range(grpc, "large").orElseThrow().getCount()).isZero();
         }
     }
 
@@ -259,15 +266,15 @@ class EtcdStoreTest {
 
     @Test
     void an_operators_calls_work() {
-        long lease = client().leaseGrant(Duration.ofSeconds(60)).orElseThrow().getID();
-        assertThat(client().leaseKeepAlive(lease).orElseThrow().getTTL()).isEqualTo(60);
-        client().leaseRevoke(lease).orElseThrow();
-        assertThat(client().leaseKeepAlive(lease).orElseThrow().getTTL()).isZero();
-        assertThat(client().leaseRevoke(lease).problem().orElseThrow().name()).isEqualTo("lease-not-found");
+        long lease = client().await(Rpc.LEASE_GRANT, LeaseGrantRequest.newBuilder().setTTL(60).build()).orElseThrow().getID();
+        assertThat(leaseKeepAlive(client(), lease).orElseThrow().getTTL()).isEqualTo(60);
+        leaseRevoke(client(), lease).orElseThrow();
+        assertThat(leaseKeepAlive(client(), lease).orElseThrow().getTTL()).isZero();
+        assertThat(leaseRevoke(client(), lease).problem().orElseThrow().name()).isEqualTo("lease-not-found");
         assertThat(client().memberList().orElseThrow().getMembers(0).getName()).isEqualTo("m");
         assertThat(client().status().orElseThrow()).satisfies(s -> assertThat(s.getLeader()).isEqualTo(s.getHeader().getMemberId()));
-        assertThat(client().alarms().orElseThrow().getAlarmsList()).isEmpty();
-        client().defragment().orElseThrow();
+        assertThat(client().await(Rpc.ALARM, AlarmRequest.getDefaultInstance()).orElseThrow().getAlarmsList()).isEmpty();
+        client().await(Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance()).orElseThrow();
         assertThat(client().put("", "").problem().orElseThrow().name()).isEqualTo("empty-key");
     }
 

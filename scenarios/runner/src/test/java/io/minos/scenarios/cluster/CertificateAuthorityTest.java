@@ -15,7 +15,9 @@ import io.minos.client.ClientMix;
 import io.minos.client.Diagnosis;
 import io.minos.client.EtcdConnector;
 import io.minos.client.Protocol;
+import io.minos.client.Rpc;
 import io.minos.etcd.api.KVGrpc;
+import io.minos.etcd.api.RangeRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +75,7 @@ class CertificateAuthorityTest {
     private static String nameSeenByServer(String commonName) {
         return CONNECTOR.withTls(AUTHORITY.named(commonName))
                 .client(Protocol.GRPC, "https://127.0.0.1:" + server.getPort(), Duration.ofSeconds(60))
-                .range("key").problem().orElseThrow().detail();
+                .await(Rpc.RANGE, RangeRequest.getDefaultInstance()).problem().orElseThrow().detail();
     }
 
     /** Repeats while an overloaded machine lets the probes time out. */
