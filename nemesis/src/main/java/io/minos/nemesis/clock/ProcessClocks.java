@@ -35,12 +35,7 @@ public final class ProcessClocks {
     /** Where each begins. */
     private final Map<String, Integer> functions = new LinkedHashMap<>();
 
-    /** What this machine lacks, and what to do. */
-    public static Optional<String> missing() {
-        return HostNeed.missingHere(ProcessClocks::missing);
-    }
-
-    /** The same for the host of the process. */
+    /** Returns what the host of the process lacks, and what to do. */
     public static Optional<String> missing(Host host) throws IOException {
         String system = host.run("uname -sm");
         return system.matches("Linux (x86_64|aarch64)")

@@ -97,13 +97,9 @@ public sealed interface Target
     /**
      * The nodes meant now, in the cluster's order.
      *
+     * @param leaders a cluster may have one for each shard, and the leader is then any of them
      * @throws IllegalStateException there is no such node, or none now, for instance no leader
      */
-    default List<String> choose(List<String> nodes, Optional<String> leader, RandomGenerator random) {
-        return chooseAmong(nodes, leader.stream().toList(), random);
-    }
-
-    /** As {@link #choose}, in a cluster that may have a leader for each shard. The leader is then any of them. */
     default List<String> chooseAmong(List<String> nodes, List<String> leaders, RandomGenerator random) {
         return chooseAmong(nodes, nodes.size(), leaders, random);
     }

@@ -19,10 +19,6 @@ import java.util.random.RandomGenerator;
  * @param allowed whether these nodes may all be under faults, besides those that are
  */
 record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
-    Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce) {
-        this(cluster, inForce, nodes -> true);
-    }
-
     /** Whether there is somebody; not asked of what names its links, nor of names that no node has, about which there is a complaint when it is injected. */
     boolean any(FaultSpec spec, List<String> leaders) {
         return spec.namesItsNodes() ? allowed.test(spec.namedNodes()) : any(spec.kind(), spec.target(), free(spec.kind()), leaders);

@@ -214,12 +214,7 @@ public final class Fabric implements Network, AutoCloseable {
         }).address());
     }
 
-    /** What the node advertises to its peers; the same for every member, so that {@code --initial-cluster} is. */
-    public InetSocketAddress advertisedPeer(String node) {
-        return advertisedPeers(node).get(0);
-    }
-
-    /** The same for each port where it listens to its peers. */
+    /** What the node advertises for each port where it listens to its peers; the same for every member, so that {@code --initial-cluster} is. */
     public List<InetSocketAddress> advertisedPeers(String node) {
         return gates.get(known(node)).stream().map(Gate::address).toList();
     }

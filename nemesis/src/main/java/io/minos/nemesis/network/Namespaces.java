@@ -80,7 +80,8 @@ public final class Namespaces implements AutoCloseable {
     public static Namespaces withNames(int nodes) throws IOException {
         Namespaces made = open(nodes, true, Map.of());
         try {
-            made.serveNames(IntStream.range(0, nodes).mapToObj(made::host).toList());
+            made.serveNames(IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList(),
+                    IntStream.range(0, nodes).mapToObj(made::host).toList());
             return made;
         } catch (IOException e) {
             made.close();
@@ -91,13 +92,9 @@ public final class Namespaces implements AutoCloseable {
     /**
      * Starts a {@link NameServer} that knows the nodes.
      *
+     * @param ofNodes their names, in the order of the namespaces
      * @param askers have mounts of their own, and ask no other server from now on
      */
-    public void serveNames(List<Host> askers) throws IOException {
-        serveNames(IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList(), askers);
-    }
-
-    /** Does the same for nodes that have these names, in the order of the namespaces. */
     public void serveNames(List<String> ofNodes, List<Host> askers) throws IOException {
         names = List.copyOf(ofNodes);
         nameServer = Optional.of(NameServer.start(atSwitch(), switchAddress(), records()));

@@ -3,7 +3,6 @@ package io.minos.nemesis.process;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,15 +56,6 @@ public final class ProcFs {
             return children.read() < 0;
         } catch (IOException endedOrUnsupported) {
             return false;
-        }
-    }
-
-    /** Who traces the process, as a debugger does; 0: nobody, or there is no such process. */
-    public static long tracer(long pid) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
-            return lines.filter(line -> line.startsWith("TracerPid:")).mapToLong(line -> Long.parseLong(line.substring("TracerPid:".length()).strip())).findFirst().orElse(0);
-        } catch (IOException | UncheckedIOException e) {
-            return 0;
         }
     }
 

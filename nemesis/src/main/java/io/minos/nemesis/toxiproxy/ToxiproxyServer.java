@@ -29,14 +29,12 @@ public final class ToxiproxyServer implements AutoCloseable {
     private static final int API_THREADS_MAX = 8;
 
     private final EventLoop loop;
-    private final boolean ownsLoop;
     private final Api api;
     private final Server http;
     private final URI uri;
 
-    private ToxiproxyServer(EventLoop loop, boolean ownsLoop, RandomGenerator random) throws IOException {
+    private ToxiproxyServer(EventLoop loop, RandomGenerator random) throws IOException {
         this.loop = loop;
-        this.ownsLoop = ownsLoop;
         api = new Api(loop, random);
         QueuedThreadPool threads = new QueuedThreadPool(API_THREADS_MAX, 1);
         threads.setName("toxiproxy-api");
@@ -53,26 +51,13 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     /**
-     * On 127.0.0.1, at a free port.
+     * Starts one on 127.0.0.1, at a free port. It relays on the caller's loop, whose other connections then reach the
+     * proxies in memory. The proxies end when the caller closes the loop.
      *
      * @param random of jitter, slices and toxicity
      */
-    public static ToxiproxyServer start(RandomGenerator random) throws IOException {
-        EventLoop loop = new EventLoop("toxiproxy");
-        try {
-            return new ToxiproxyServer(loop, true, random);
-        } catch (IOException | RuntimeException e) {
-            loop.close();
-            throw e;
-        }
-    }
-
-    /**
-     * Starts one that relays on the caller's loop, whose other connections then reach the proxies in memory. The
-     * proxies end when the caller closes the loop.
-     */
     public static ToxiproxyServer start(EventLoop loop, RandomGenerator random) throws IOException {
-        return new ToxiproxyServer(loop, false, random);
+        return new ToxiproxyServer(loop, random);
     }
 
     private void startHttp() throws IOException {
@@ -90,17 +75,13 @@ public final class ToxiproxyServer implements AutoCloseable {
         return uri;
     }
 
-    /** Closes every proxy and connection. */
+    /** Stops the API. */
     @Override
     public void close() {
         try {
             http.stop();
         } catch (Exception e) {
             throw new IllegalStateException("the embedded Toxiproxy does not stop", e);
-        } finally {
-            if (ownsLoop) {
-                loop.close();
-            }
         }
     }
 

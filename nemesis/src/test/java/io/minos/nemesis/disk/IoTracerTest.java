@@ -9,6 +9,7 @@ import io.minos.nemesis.disk.IoRule.Effect;
 import io.minos.nemesis.process.HostNeed;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.Signal;
+import io.minos.nemesis.testkit.Tracers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -157,7 +158,7 @@ final class IoTracerTest {
                 "done 1.wal.tmp", "done ../outside.wal", "done 2.wal", "failed 3.wal", "done 4.wal");
         assertThat(hit()).isEqualTo(new IoTrace.Hit("write", "3.wal", ""));
         assertThat(data.resolve("3.wal")).isEmptyFile();
-        await().until(() -> ProcFs.tracer(writer.pid()) == 0);
+        await().until(() -> !Tracers.isTraced(writer.pid()));
     }
 
     /** A power cut stops the process a while before its disk. */

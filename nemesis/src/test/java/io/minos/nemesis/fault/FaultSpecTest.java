@@ -7,7 +7,6 @@ import io.minos.nemesis.network.Way;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -78,22 +77,22 @@ final class FaultSpecTest {
     @Test
     void targets_are_chosen_among_the_nodes_at_hand() {
         SplittableRandom random = new SplittableRandom(1);
-        Optional<String> leader = Optional.of("n2");
-        assertThat(Target.parse("leader").choose(NODES, leader, random)).containsExactly("n2");
-        assertThat(Target.parse("all").choose(NODES, leader, random)).isEqualTo(NODES);
-        assertThat(Target.parse("n3 , n1").choose(NODES, leader, random)).containsExactly("n1", "n3");
-        assertThat(IntStream.range(0, 50).mapToObj(i -> Target.parse("follower").choose(NODES, leader, random).get(0)))
+        List<String> leaders = List.of("n2");
+        assertThat(Target.parse("leader").chooseAmong(NODES, leaders, random)).containsExactly("n2");
+        assertThat(Target.parse("all").chooseAmong(NODES, leaders, random)).isEqualTo(NODES);
+        assertThat(Target.parse("n3 , n1").chooseAmong(NODES, leaders, random)).containsExactly("n1", "n3");
+        assertThat(IntStream.range(0, 50).mapToObj(i -> Target.parse("follower").chooseAmong(NODES, leaders, random).get(0)))
                 .contains("n1", "n3").doesNotContain("n2");
-        assertThat(IntStream.range(0, 50).mapToObj(i -> Target.parse("random").choose(NODES, leader, random).get(0))).contains("n1", "n2", "n3");
-        assertThatThrownBy(() -> Target.parse("n9").choose(NODES, leader, random)).hasMessage("no node is called n9; there are n1, n2, n3");
-        assertThatThrownBy(() -> Target.parse("follower").choose(List.of("n1"), Optional.of("n1"), random)).hasMessage("there is no follower");
+        assertThat(IntStream.range(0, 50).mapToObj(i -> Target.parse("random").chooseAmong(NODES, leaders, random).get(0))).contains("n1", "n2", "n3");
+        assertThatThrownBy(() -> Target.parse("n9").chooseAmong(NODES, leaders, random)).hasMessage("no node is called n9; there are n1, n2, n3");
+        assertThatThrownBy(() -> Target.parse("follower").chooseAmong(List.of("n1"), List.of("n1"), random)).hasMessage("there is no follower");
     }
 
     @Test
     void a_choice_of_targets_is_made_anew_each_time() {
         SplittableRandom random = new SplittableRandom(1);
         Target choice = new Target.OneOf(List.of(Target.parse("leader"), Target.parse("n3"), Target.parse("all")));
-        assertThat(IntStream.range(0, 50).mapToObj(i -> choice.choose(NODES, Optional.of("n2"), random)))
+        assertThat(IntStream.range(0, 50).mapToObj(i -> choice.chooseAmong(NODES, List.of("n2"), random)))
                 .contains(List.of("n2"), List.of("n3"), NODES).hasSize(50).doesNotContain(List.of("n1"));
         assertThat(choice.needsLeader()).isTrue();
         assertThat(new Target.OneOf(List.of(new Target.Any(), new Target.All())).needsLeader()).isFalse();

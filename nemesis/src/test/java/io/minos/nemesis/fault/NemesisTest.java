@@ -14,12 +14,12 @@ import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.Signal;
+import io.minos.nemesis.testkit.EmbeddedToxiproxy;
 import io.minos.nemesis.testkit.FakeCluster;
 import io.minos.nemesis.testkit.IdleToxiproxy;
 import io.minos.nemesis.testkit.ListRecorder;
 import io.minos.nemesis.testkit.Prerequisites;
 import io.minos.nemesis.testkit.TcpClient;
-import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -47,7 +47,7 @@ final class NemesisTest {
 
     private final ListRecorder history = new ListRecorder();
     private FakeCluster cluster;
-    private ToxiproxyServer toxiproxy;
+    private EmbeddedToxiproxy toxiproxy;
     private Fabric fabric;
     private NodeDisks disks;
     private Nemesis nemesis;
@@ -65,7 +65,7 @@ final class NemesisTest {
             close();
         }
         cluster = next;
-        toxiproxy = ToxiproxyServer.start(new SplittableRandom(SEED));
+        toxiproxy = new EmbeddedToxiproxy(SEED);
         fabric = Fabric.external(toxiproxy.uri(), addresses(), cluster::pids);
         disks = NodeDisks.open(directory, NODES, 2 << 20);
         nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), history, new SplittableRandom(SEED));
@@ -322,7 +322,7 @@ final class NemesisTest {
 
     /** n1 streams to n2 on a connection that n2 dialed. */
     private void streamFrom1To2() throws Exception {
-        cluster.node("n2").dial("stream", fabric.advertisedPeer("n1").getPort());
+        cluster.node("n2").dial("stream", fabric.advertisedPeers("n1").getFirst().getPort());
         cluster.node("n2").send("stream", "stream");
         assertThat(cluster.node("n2").receive("stream", 20_000)).isEqualTo("line tick");
     }
@@ -445,7 +445,7 @@ final class NemesisTest {
     void a_flapping_link_is_seen_down_and_up_and_goes_on_like_that() throws Exception {
         streamFrom1To2();
         ActiveFault fault = nemesis.inject(spec(FaultKind.FLAPPING, "n1").with("down", "20ms").with("up", "200ms").with("links", "n1-n2"));
-        cluster.node("n2").dial("stream", fabric.advertisedPeer("n1").getPort());
+        cluster.node("n2").dial("stream", fabric.advertisedPeers("n1").getFirst().getPort());
         assertThat(cluster.node("n2").awaitQuiet("stream", 20_000)).isEqualTo("closed");
         nemesis.heal(fault);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
@@ -458,7 +458,7 @@ final class NemesisTest {
     void connections_are_reset_again_and_again_and_the_first_time_a_probe_shows_it() throws Exception {
         ActiveFault fault = nemesis.inject(spec(FaultKind.RESET, "n1").with("interval", "300ms").with("links", "n1-n2"));
         for (int i = 0; i < 2; i++) {
-            cluster.node("n2").dial("stream", fabric.advertisedPeer("n1").getPort());
+            cluster.node("n2").dial("stream", fabric.advertisedPeers("n1").getFirst().getPort());
             cluster.node("n2").send("stream", "stream");
             assertThat(cluster.node("n2").awaitQuiet("stream", 20_000)).isEqualTo("closed");
         }

@@ -60,7 +60,7 @@ final class ProbedFaultsTest {
     private ActiveFault hit(ActiveFault fault) throws Exception {
         long before = fabric.traffic(USED).offered();
         String connection = "c" + connections++;
-        cluster.node("n1").dial(connection, fabric.advertisedPeer("n2").getPort());
+        cluster.node("n1").dial(connection, fabric.advertisedPeers("n2").getFirst().getPort());
         cluster.node("n1").send(connection, "hello");
         assertThat(Deadline.await(Duration.ofSeconds(20), () -> fabric.traffic(USED).offered() > before)).isTrue();
         nemesis.heal(fault);

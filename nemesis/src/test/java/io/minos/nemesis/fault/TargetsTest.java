@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -25,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TargetsTest {
     private final PaperCluster cluster = new PaperCluster();
     private final Map<String, Set<FaultKind>> inForce = new HashMap<>();
-    private final Targets targets = new Targets(cluster.capabilities(), (kind, node) -> inForce.getOrDefault(node, Set.of()).contains(kind));
+    private final Targets targets = new Targets(cluster.capabilities(),
+            (kind, node) -> inForce.getOrDefault(node, Set.of()).contains(kind), nodes -> true);
 
     private static FaultSpec spec(FaultKind kind, String target) {
         return FaultSpec.of(kind, Target.parse(target));
@@ -125,7 +125,7 @@ final class TargetsTest {
             assertThat(group.nodesMax(members)).isEqualTo(size);
             assertThat(group.missingGroup(members).isPresent()).isEqualTo(size == 0);
             if (size > 0) {
-                assertThat(group.choose(nodes, Optional.of("n1"), new SplittableRandom(3)))
+                assertThat(group.chooseAmong(nodes, List.of("n1"), new SplittableRandom(3)))
                         .hasSize(size).doesNotHaveDuplicates();
             }
         });

@@ -84,8 +84,8 @@ final class DirectTrafficTest {
     void earlier_connections_and_those_of_the_proxies_and_of_minos_are_no_bypass() throws Exception {
         talkBriefly("n3", cluster.address("n1"));
         try (BypassWatch watch = fabric.watchForBypass(ISOLATING_N1, cluster::pids)) {
-            talkBriefly("n2", fabric.advertisedPeer("n1"));
-            talkBriefly("n1", fabric.advertisedPeer("n1"));
+            talkBriefly("n2", fabric.advertisedPeers("n1").getFirst());
+            talkBriefly("n1", fabric.advertisedPeers("n1").getFirst());
             talkBriefly("n3", fabric.clientProxy("n1"));
             assertThat(watch.look()).isEmpty();
 

@@ -103,7 +103,7 @@ abstract class FabricContract {
     /** A connection from one node to another that is known to work; its name. */
     private String dial(String from, String to) throws Exception {
         String connection = "c" + connections++;
-        nodes.get(from).dial(connection, fabric.advertisedPeer(to).getPort());
+        nodes.get(from).dial(connection, fabric.advertisedPeers(to).getFirst().getPort());
         assertThat(nodes.get(from).ask(connection, "hello")).isEqualTo("line echo:hello");
         return connection;
     }
@@ -135,7 +135,7 @@ abstract class FabricContract {
     void nodes_that_dial_one_gate_at_the_same_time_are_told_apart() throws Exception {
         Traffic before1 = fabric.traffic(new Way("n1", "n3"));
         Traffic before2 = fabric.traffic(new Way("n2", "n3"));
-        int gate = fabric.advertisedPeer("n3").getPort();
+        int gate = fabric.advertisedPeers("n3").getFirst().getPort();
         for (int i = 0; i < 10; i++) {
             nodes.get("n1").dial("a" + i, gate);
             nodes.get("n2").dial("b" + i, gate);
@@ -166,7 +166,7 @@ abstract class FabricContract {
     void a_cut_holds_on_every_port_of_a_node_and_not_for_the_node_itself() throws Exception {
         ChildNode n1 = nodes.get("n1");
         n1.dial("second", fabric.advertisedPeers("n3").get(1).getPort());
-        n1.dial("itself", fabric.advertisedPeer("n1").getPort());
+        n1.dial("itself", fabric.advertisedPeers("n1").getFirst().getPort());
         assertThat(n1.ask("second", "hello")).isEqualTo("line hello");
 
         interference(Way.between(List.of("n1"), List.of("n3"))).blackhole();
@@ -179,7 +179,7 @@ abstract class FabricContract {
     @Test
     void a_connection_of_no_node_is_dropped_and_told_of() throws Exception {
         long before = fabric.droppedConnections();
-        try (TcpClient stranger = new TcpClient(fabric.advertisedPeer("n1"))) {
+        try (TcpClient stranger = new TcpClient(fabric.advertisedPeers("n1").getFirst())) {
             assertThat(stranger.end()).isIn("end", "reset");
         }
         assertThat(fabric.droppedConnections()).isEqualTo(before + 1);
@@ -214,7 +214,7 @@ abstract class FabricContract {
         assertThat(during.delivered()).isZero();
         assertThat(during.offered()).isGreaterThan("lost\n".length());
         String fresh = "fresh" + connections++;
-        n1.dial(fresh, fabric.advertisedPeer("n2").getPort());
+        n1.dial(fresh, fabric.advertisedPeers("n2").getFirst().getPort());
         long offered = fabric.traffic(FROM_1_TO_2).offered();
         n1.send(fresh, "x".repeat(MUCH));
         awaitOffered(offered + MUCH);
@@ -367,7 +367,7 @@ abstract class FabricContract {
 
     @Test
     void an_unknown_node_is_refused_by_name() {
-        assertThatThrownBy(() -> fabric.advertisedPeer("n9")).hasMessage("no node is called n9");
+        assertThatThrownBy(() -> fabric.advertisedPeers("n9").getFirst()).hasMessage("no node is called n9");
         assertThatThrownBy(() -> fabric.interference("x", List.of(new Way("n1", "n9")))).hasMessage("no node is called n9");
     }
 }

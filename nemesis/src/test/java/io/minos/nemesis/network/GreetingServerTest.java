@@ -46,7 +46,7 @@ final class GreetingServerTest {
     @Test
     void clients_and_peers_are_greeted_and_the_node_sees_no_probe() throws IOException {
         assertThat(fabric.probe(TO_N1, Duration.ofSeconds(20))).allMatch(Passage::returned);
-        for (InetSocketAddress address : List.of(fabric.clientProxy("n1"), fabric.advertisedPeer("n1"))) {
+        for (InetSocketAddress address : List.of(fabric.clientProxy("n1"), fabric.advertisedPeers("n1").getFirst())) {
             try (var client = new TcpClient(address)) {
                 assertThat(client.readText(3)).isEqualTo("220");
                 assertThat(client.ask("HELO")).isEqualTo("HELO");
@@ -59,7 +59,7 @@ final class GreetingServerTest {
     void a_peer_that_dials_into_a_clog_is_counted_and_greeted_afterwards() throws IOException {
         Interference clog = fabric.interference("clog", TO_N1);
         clog.hold();
-        try (var peer = new TcpClient(fabric.advertisedPeer("n1"))) {
+        try (var peer = new TcpClient(fabric.advertisedPeers("n1").getFirst())) {
             assertThat(peer.silentFor(Duration.ofMillis(300))).isTrue();
             assertThat(server.accepted()).isZero();
 

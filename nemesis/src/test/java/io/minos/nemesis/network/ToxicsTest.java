@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import eu.rekawek.toxiproxy.model.ToxicDirection;
-import io.minos.nemesis.toxiproxy.ToxiproxyServer;
+import io.minos.nemesis.testkit.EmbeddedToxiproxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +31,7 @@ final class ToxicsTest {
 
     @Test
     void links_change_side_by_side_and_a_failure_stops_no_other_change() throws Exception {
-        try (ToxiproxyServer server = ToxiproxyServer.start(new SplittableRandom(1)); Toxics toxics = new Toxics(server.uri(), Set.of())) {
+        try (EmbeddedToxiproxy server = new EmbeddedToxiproxy(1); Toxics toxics = new Toxics(server.uri(), Set.of())) {
             var nowhere = new InetSocketAddress("127.0.0.1", 1);
             List<Lane> lanes = new ArrayList<>();
             for (String to : List.of("n2", "n3")) {
@@ -53,7 +52,7 @@ final class ToxicsTest {
     @Test
     void a_proxy_leaves_the_nodes_ports_to_them() throws Exception {
         Set<Integer> nodes = new FirstAsked();
-        try (ToxiproxyServer server = ToxiproxyServer.start(new SplittableRandom(1)); Toxics toxics = new Toxics(server.uri(), nodes)) {
+        try (EmbeddedToxiproxy server = new EmbeddedToxiproxy(1); Toxics toxics = new Toxics(server.uri(), nodes)) {
             String listen = toxics.open("proxy", new InetSocketAddress("127.0.0.1", 1)).getListen();
             assertThat(nodes).hasSize(1).doesNotContain(Integer.valueOf(listen.substring(listen.lastIndexOf(':') + 1)));
         }

@@ -6,7 +6,6 @@ import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.network.Way;
-import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,7 +45,7 @@ public final class Abroad {
     }
 
     private static void takePort() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); ToxiproxyServer server = ToxiproxyServer.start(new SplittableRandom(1))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); EmbeddedToxiproxy server = new EmbeddedToxiproxy(1)) {
             new ToxiproxyClient(server.uri().getHost(), server.uri().getPort()).createProxy("p", "127.0.0.1:" + taken.getLocalPort(), "127.0.0.1:1");
         } catch (IOException e) {
             System.out.println(e.getMessage().contains("address already in use") ? "taken" : e.getMessage());

@@ -94,9 +94,9 @@ public final class EtcdCluster implements WholeCluster, AutoCloseable {
 
     private void launch(String node) throws IOException {
         NodeAddress address = address(node);
-        String members = nodes().stream().map(name -> name + "=" + url(fabric.advertisedPeer(name))).collect(Collectors.joining(","));
+        String members = nodes().stream().map(name -> name + "=" + url(fabric.advertisedPeers(name).getFirst())).collect(Collectors.joining(","));
         List<String> command = List.of("etcd", "--name", node, "--data-dir", disks.dataDir(node).resolve("etcd").toString(),
-                "--listen-peer-urls", url(address.peer()), "--initial-advertise-peer-urls", url(fabric.advertisedPeer(node)),
+                "--listen-peer-urls", url(address.peer()), "--initial-advertise-peer-urls", url(fabric.advertisedPeers(node).getFirst()),
                 "--listen-client-urls", url(address.client()), "--advertise-client-urls", url(fabric.clientProxy(node)),
                 "--initial-cluster", members, "--initial-cluster-token", "minos-test", "--initial-cluster-state", "new");
         running.put(node, new ProcessBuilder(disks.wrap(command)).redirectErrorStream(true)

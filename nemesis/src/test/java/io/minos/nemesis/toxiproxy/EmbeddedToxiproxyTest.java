@@ -1,17 +1,17 @@
 package io.minos.nemesis.toxiproxy;
 
+import io.minos.nemesis.testkit.EmbeddedToxiproxy;
 import java.io.IOException;
 import java.net.URI;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 final class EmbeddedToxiproxyTest extends ToxiproxyContract {
-    private static ToxiproxyServer server;
+    private static EmbeddedToxiproxy server;
 
     @BeforeAll
     static void start() throws IOException {
-        server = ToxiproxyServer.start(new SplittableRandom(1));
+        server = new EmbeddedToxiproxy(1);
     }
 
     @AfterAll

@@ -9,6 +9,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Evidence.Weight;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostNeed;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.Signal;
 import io.minos.nemesis.testkit.FakeCluster;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,13 +31,18 @@ final class FalseClockTest {
 
     private final List<Evidence> seen = new ArrayList<>();
 
+    private static void assumeClocksCanChange() {
+        Optional<String> missing = HostNeed.missingHere(ProcessClocks::missing);
+        assumeTrue(missing.isEmpty(), missing::orElseThrow);
+    }
+
     private static long secondsAhead(FakeCluster cluster) {
         return cluster.wallClock("n1").orElseThrow() - System.currentTimeMillis() / 1000;
     }
 
     @Test
     void a_clock_jumps_and_is_set_right_again() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         try (var cluster = new FakeCluster(List.of("n1"))) {
             for (Duration by : List.of(MINUTES, MINUTES.negated())) {
                 seen.clear();
@@ -51,7 +58,7 @@ final class FalseClockTest {
 
     @Test
     void a_process_that_was_forked_under_the_fault_is_set_right_too() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         Process parent = new ProcessBuilder("bash", "-c",
                 "now() { printf '%(%s)T\\n' -1; read -r; }; now; (now; now); true").start();
         try (var input = new PrintStream(parent.getOutputStream(), true, StandardCharsets.UTF_8);
@@ -71,7 +78,7 @@ final class FalseClockTest {
 
     @Test
     void a_node_that_reports_no_clock_has_the_skew_in_its_memory_until_the_heal() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         try (var cluster = new FakeCluster(List.of("n1")) {
             @Override
             public OptionalLong wallClock(String node) {
@@ -93,7 +100,7 @@ final class FalseClockTest {
 
     @Test
     void the_skew_of_a_process_that_serves_nobody_is_no_evidence() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         Process wrapper = new ProcessBuilder("bash", "-c", "echo; read -r").start();
         try {
             assertThat(wrapper.getInputStream().read()).isEqualTo('\n');
@@ -109,7 +116,7 @@ final class FalseClockTest {
 
     @Test
     void a_clock_runs_too_slow() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         try (var cluster = new FakeCluster(List.of("n1"))) {
             Fault drift = new FalseClock(cluster.capabilities(), List.of("n1"), Duration.ZERO, SLOW_PPM);
             drift.inject(seen::add);
@@ -120,7 +127,7 @@ final class FalseClockTest {
 
     @Test
     void a_process_that_somebody_has_stopped_stays_so() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         try (var cluster = new FakeCluster(List.of("n1"))) {
             long pid = cluster.node("n1").pid();
             Signal.STOP.send(pid);
@@ -133,7 +140,7 @@ final class FalseClockTest {
 
     @Test
     void a_node_that_shows_the_right_time_all_the_same_is_evidence_against_it() throws Exception {
-        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        assumeClocksCanChange();
         try (var cluster = new FakeCluster(List.of("n1")) {
             @Override
             public OptionalLong wallClock(String node) {

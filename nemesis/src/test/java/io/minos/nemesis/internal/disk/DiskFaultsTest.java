@@ -13,9 +13,9 @@ import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
-import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.testkit.FakeCluster;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.testkit.Tracers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -153,7 +153,7 @@ final class DiskFaultsTest {
         assertThat(details(fault, Weight.FOR)).first().asString().matches("n1: \\d+ took \\d+\\.\\d+ ms, the typical one; \\d+\\.\\d+ ms before");
         nemesis.heal(fault);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
-        assertThat(ProcFs.tracer(syncing.pid())).isZero();
+        assertThat(Tracers.isTraced(syncing.pid())).isFalse();
         assertThat(syncing.isAlive()).isTrue();
     }
 
