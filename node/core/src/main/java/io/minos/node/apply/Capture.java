@@ -15,8 +15,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 
 /** The whole state machine at one moment: immutable, for any thread. */
 public final class Capture {
@@ -85,20 +83,23 @@ public final class Capture {
 
     /** Streams the state; {@link StateMachine#restore} reads it. The same state gives the same bytes. Flushes, does not close. */
     public void writeTo(OutputStream out) throws IOException {
-        write(out, head());
-    }
-
-    /** CRC-32C over the replicated state (etcd's Hash covers the database file): equal on members that applied the same entries. */
-    public int hash() {
-        CheckedOutputStream out = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32C());
+        Frames frames = new Frames(new DataOutputStream(new BufferedOutputStream(out, 1 << 16)));
+        frames.write(head().build());
         try {
-            // where the member is in its log, and how large its file has grown, are its own
-            // The cluster's version is omitted too, so that the hash equals that of a member of Minos 0.3.0.
-            write(out, head().clearAppliedIndex().clearAppliedTerm().clearSizeBytes().clearClusterVersion());
-        } catch (IOException neverFromMemory) {
-            throw new UncheckedIOException(neverFromMemory);
+            view.forEachRetained(change -> frames.add(SnapshotChange.newBuilder().setKv(change.kv()).setSub(change.sub()).build()));
+        } catch (UncheckedIOException failed) {
+            throw failed.getCause();
         }
-        return (int) out.getChecksum().getValue();
+        for (LeaseTerms lease : leases) {
+            frames.add(SnapshotLease.newBuilder()
+                    .setId(lease.id()).setGrantedTtlSeconds(lease.grantedTtlSeconds()).setRemainingTtlSeconds(lease.remainingTtlSeconds()).build());
+        }
+        try {
+            v2.forEachNode(frames::add);
+        } catch (UncheckedIOException failed) {
+            throw failed.getCause();
+        }
+        frames.close();
     }
 
     private SnapshotHead.Builder head() {
@@ -124,26 +125,6 @@ public final class Capture {
             head.setV2Auth(v2Auth.stored());
         }
         return v2.isUnused() ? head : head.setV2(v2.state());
-    }
-
-    private void write(OutputStream raw, SnapshotHead.Builder head) throws IOException {
-        Frames frames = new Frames(new DataOutputStream(new BufferedOutputStream(raw, 1 << 16)));
-        frames.write(head.build());
-        try {
-            view.forEachRetained(change -> frames.add(SnapshotChange.newBuilder().setKv(change.kv()).setSub(change.sub()).build()));
-        } catch (UncheckedIOException failed) {
-            throw failed.getCause();
-        }
-        for (LeaseTerms lease : leases) {
-            frames.add(SnapshotLease.newBuilder()
-                    .setId(lease.id()).setGrantedTtlSeconds(lease.grantedTtlSeconds()).setRemainingTtlSeconds(lease.remainingTtlSeconds()).build());
-        }
-        try {
-            v2.forEachNode(frames::add);
-        } catch (UncheckedIOException failed) {
-            throw failed.getCause();
-        }
-        frames.close();
     }
 
     /** Collects small messages into frames of some size. */

@@ -53,11 +53,6 @@ public final class OrderedMap<V> {
 
     private Object owner = new Object();
     private Node<V> root = new Leaf<>(owner);
-    private int size;
-
-    public int size() {
-        return size;
-    }
 
     public @Nullable V find(byte[] key) {
         return root.find(key);
@@ -75,7 +70,7 @@ public final class OrderedMap<V> {
 
     public void put(byte[] key, V value) {
         Node<V> left = root.ownedBy(owner);
-        Node<V> right = left.put(key, value, this);
+        Node<V> right = left.put(key, value);
         root = right == null ? left : new Inner<>(owner, left, right);
     }
 
@@ -83,7 +78,6 @@ public final class OrderedMap<V> {
     public void remove(byte[] key) {
         Node<V> mine = root.ownedBy(owner);
         mine.remove(key, owner);
-        size--;
         root = mine instanceof Inner<V> inner && inner.count == 1 ? inner.child(0) : mine;
     }
 
@@ -108,7 +102,7 @@ public final class OrderedMap<V> {
         abstract boolean scan(byte[] from, byte @Nullable [] end, Visitor<? super V> visitor);
 
         /** @return the new right neighbour if this node had to be split, else null */
-        abstract @Nullable Node<V> put(byte[] key, V value, OrderedMap<V> map);
+        abstract @Nullable Node<V> put(byte[] key, V value);
 
         abstract void remove(byte[] key, Object by);
 
@@ -205,13 +199,12 @@ public final class OrderedMap<V> {
         }
 
         @Override
-        @Nullable Node<V> put(byte[] key, V value, OrderedMap<V> map) {
+        @Nullable Node<V> put(byte[] key, V value) {
             int at = floor(key, 0);
             if (at >= 0 && Arrays.equals(keys[at], key)) {
                 slots[at] = value;
                 return null;
             }
-            map.size++;
             if (count < WIDTH) {
                 insertAt(at + 1, key, value);
                 return null;
@@ -282,9 +275,9 @@ public final class OrderedMap<V> {
         }
 
         @Override
-        @Nullable Node<V> put(byte[] key, V value, OrderedMap<V> map) {
+        @Nullable Node<V> put(byte[] key, V value) {
             int at = floor(key, 1);
-            Node<V> added = ownedChild(at, owner).put(key, value, map);
+            Node<V> added = ownedChild(at, owner).put(key, value);
             if (added == null) {
                 return null;
             }

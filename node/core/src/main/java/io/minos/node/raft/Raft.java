@@ -53,12 +53,8 @@ public final class Raft {
      * @param snapshot the newest durable one; index 0 and the first membership for a new cluster
      * @param log the entries after {@code snapshot}, without gaps
      * @param random of this member alone, for election timeouts
+     * @param lines gets a line for the node's log at the start, and for each vote that is requested or received
      */
-    public Raft(RaftConfig config, HardState hardState, SnapshotMark snapshot, List<Entry> log, RandomGenerator random) {
-        this(config, hardState, snapshot, log, random, line -> { });
-    }
-
-    /** @param lines gets a line for the node's log at the start, and for each vote that is requested or received */
     public Raft(RaftConfig config, HardState hardState, SnapshotMark snapshot, List<Entry> log, RandomGenerator random,
             Consumer<String> lines) {
         this.config = config;
@@ -411,10 +407,6 @@ public final class Raft {
         return standing instanceof Leadership leading
                 ? leading.proposeMembership(new MembershipChange(next, context))
                 : Optional.of(Refusal.NOT_LEADER);
-    }
-
-    public Optional<Refusal> proposeMembership(Membership next) {
-        return proposeMembership(next, ByteString.EMPTY);
     }
 
     /** Why no change of membership would be taken now, whatever it is. */

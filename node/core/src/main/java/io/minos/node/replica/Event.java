@@ -56,11 +56,7 @@ public sealed interface Event {
     }
 
     /** A serializable read: answered with this member's state as it is, however old. */
-    record LocalRead(long call, Claim claim) implements Call, Claimed {
-        public LocalRead(long call) {
-            this(call, Claim.NOBODY);
-        }
-    }
+    record LocalRead(long call, Claim claim) implements Call, Claimed {}
 
     /** Answered with all of this member's state as it is, however old: for a snapshot that a client takes away. */
     record Capture(long call) implements Call {}

@@ -37,13 +37,6 @@ public record Published(
         int watchersBehind,
         boolean removed,
         List<Long> snapshotReceivers) {
-    /** Of a member that sends no snapshot. */
-    public Published(RaftStatus raft, long revision, long compactRevision, long authRevision, Stamp stamp, List<AlarmMember> alarms, SortedMap<Long, Member> members,
-            SortedSet<Long> removedMembers, V2Auth v2Auth, long sizeBytes, long sizeInUseBytes, int proposalsPending, int watchStreams, int watchers, int watchersBehind, boolean removed) {
-        this(raft, revision, compactRevision, authRevision, stamp, alarms, members, removedMembers, v2Auth, sizeBytes, sizeInUseBytes, proposalsPending, watchStreams, watchers,
-                watchersBehind, removed, List.of());
-    }
-
     /** Returns the response to a status request. */
     public StatusResponse status(String version, boolean isLearner) {
         StatusResponse.Builder status = StatusResponse.newBuilder()

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
 /** Snapshots on a disk that exists in memory; files have the same bytes as those of {@link FileSnapshotStore}. */
@@ -36,28 +35,6 @@ public final class MemorySnapshotStore implements SnapshotStore {
     public synchronized void crash() {
         receiving.clear();
         crashes++;
-    }
-
-    /** The disk is replaced by an empty one. */
-    public synchronized void wipe() {
-        crash();
-        files.clear();
-    }
-
-    /**
-     * Flips one bit of one file.
-     *
-     * @return of which snapshot; empty, and nothing happened, if there is none
-     */
-    public synchronized Optional<SnapshotMark> flip(RandomGenerator random) {
-        if (files.isEmpty()) {
-            return Optional.empty();
-        }
-        SnapshotMark mark = List.copyOf(files.keySet()).get(random.nextInt(files.size()));
-        byte[] bytes = files.get(mark).toByteArray();
-        bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-        files.put(mark, ByteString.copyFrom(bytes));
-        return Optional.of(mark);
     }
 
     /** Flips one bit of a file, to see it found. */

@@ -1,6 +1,5 @@
 package io.minos.node.wal;
 
-import io.minos.node.raft.HardState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,15 +100,6 @@ public final class MemoryDisk {
      */
     public LogEnd durable() {
         return durable;
-    }
-
-    /** Of the durable entries, or of the durable snapshot when no entry follows it. */
-    public long durableLastIndex() {
-        return durable.lastIndex();
-    }
-
-    public HardState durableHardState() {
-        return durable.hardState();
     }
 
     public long sizeBytes() {

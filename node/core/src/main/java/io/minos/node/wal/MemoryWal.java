@@ -118,11 +118,6 @@ public final class MemoryWal implements Wal {
         return disk.hasReserve();
     }
 
-    @Override
-    public long sizeBytes() {
-        return disk.sizeBytes();
-    }
-
     /** Syncs, and says so in a last record, so that later damage is known as such. */
     @Override
     public void close() throws WalFailedException {

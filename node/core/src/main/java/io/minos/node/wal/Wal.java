@@ -41,9 +41,6 @@ public interface Wal extends Closeable {
     /** False when the file system has no room for the segment after the next: time to raise NOSPACE. Any thread. */
     boolean hasReserve();
 
-    /** Bytes on disk. Any thread. */
-    long sizeBytes();
-
     @Override
     void close() throws IOException;
 }

@@ -1,5 +1,6 @@
 package io.minos.node.apply;
 
+import static io.minos.node.apply.OneNode.replicatedState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -97,21 +98,21 @@ class MembersTest {
     void what_a_change_makes_of_the_members_survives_a_snapshot() throws IOException {
         apply(add(7, true, url(7)), publish(7, "seven"), promote(7), update(7, "http://moved:1"), remove(2), publish(2, "gone"));
         Member seven = Member.newBuilder().setID(7).setName("seven").addPeerURLs("http://moved:1").addClientURLs("http://c7").build();
-        int hash = state.capture().hash();
+        String before = replicatedState(state);
         restart();
         assertThat(state.members().values()).containsExactly(member(1), seven, member(HIGH));
         assertThat(state.isRemoved(2)).isTrue();
         assertThat(state.isRemoved(7)).isFalse();
-        assertThat(state.capture().hash()).isEqualTo(hash);
+        assertThat(replicatedState(state)).isEqualTo(before);
     }
 
     @Test
     void members_that_differ_make_states_that_differ() {
-        int before = state.capture().hash();
+        String before = replicatedState(state);
         apply(add(7, false, url(7)));
-        int with = state.capture().hash();
+        String with = replicatedState(state);
         apply(remove(7));
-        assertThat(List.of(before, with, state.capture().hash())).doesNotHaveDuplicates();
+        assertThat(List.of(before, with, replicatedState(state))).doesNotHaveDuplicates();
     }
 
     @Test

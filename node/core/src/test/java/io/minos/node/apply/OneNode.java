@@ -15,7 +15,11 @@ import io.minos.node.outcome.EtcdError;
 import io.minos.node.outcome.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** A state machine with what a node puts around it: validation, reads past the log, indexes. */
@@ -122,6 +126,24 @@ public final class OneNode {
             return StateMachine.restore(new ByteArrayInputStream(bytes.toByteArray()));
         } catch (IOException neverFromMemory) {
             throw new AssertionError(neverFromMemory);
+        }
+    }
+
+    /**
+     * Returns a digest of what a snapshot holds, which is equal on members that have applied the same entries. It omits
+     * where the member is in its log and how large its file has grown.
+     */
+    static String replicatedState(StateMachine machine) {
+        try {
+            var snapshot = new ByteArrayOutputStream();
+            machine.capture().writeTo(snapshot);
+            var in = new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray()));
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(SnapshotHead.parseFrom(in.readNBytes(in.readInt())).toBuilder()
+                    .clearAppliedIndex().clearAppliedTerm().clearSizeBytes().build().toByteArray());
+            return HexFormat.of().formatHex(digest.digest(in.readAllBytes()));
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.node.apply;
 
+import static io.minos.node.apply.OneNode.replicatedState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -247,7 +248,7 @@ class StateMachinePropertyTest {
     }
 
     private void verifyContents() {
-        assertThat(node.machine().capture().hash()).isEqualTo(other.machine().capture().hash());
+        assertThat(replicatedState(node.machine())).isEqualTo(replicatedState(other.machine()));
         View view = node.machine().view();
         for (long revision = Math.max(1, view.compactRevision()); revision <= view.revision(); revision++) {
             assertThat(view.hashKv(revision)).isEqualTo(other.machine().view().hashKv(revision));

@@ -1,5 +1,6 @@
 package io.minos.node.apply;
 
+import static io.minos.node.apply.OneNode.replicatedState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -175,7 +176,7 @@ class StateMachineTest {
         Command command = OneNode.command(put("a", "1"));
         one.apply(1, 1, command, new Stamp(1, 2, 3));
         other.apply(1, 1, command, new Stamp(1, 9, 4));
-        assertThat(one.capture().hash()).isEqualTo(other.capture().hash());
+        assertThat(replicatedState(one)).isEqualTo(replicatedState(other));
     }
 
     @Test
@@ -323,7 +324,7 @@ class StateMachineTest {
             other.defragment();
         }
         assertThat(other.sizeBytes()).isLessThan(one.sizeBytes());
-        assertThat(one.capture().hash()).isEqualTo(other.capture().hash());
+        assertThat(replicatedState(one)).isEqualTo(replicatedState(other));
         assertThat(one.view().hashKv(290)).isEqualTo(other.view().hashKv(290));
     }
 

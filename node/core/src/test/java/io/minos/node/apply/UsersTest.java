@@ -1,5 +1,6 @@
 package io.minos.node.apply;
 
+import static io.minos.node.apply.OneNode.replicatedState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -168,11 +169,11 @@ class UsersTest {
     }
 
     @Test
-    void members_that_differ_in_users_differ_in_their_hash() throws IOException {
+    void members_that_differ_in_users_differ_in_their_snapshots() throws IOException {
         StateMachine other = StateMachine.restore(new ByteArrayInputStream(snapshot(machine)));
-        assertThat(other.capture().hash()).isEqualTo(machine.capture().hash());
+        assertThat(replicatedState(other)).isEqualTo(replicatedState(machine));
         done("root", Command.newBuilder().setRoleAdd(AuthRoleAddRequest.newBuilder().setName("other")));
-        assertThat(other.capture().hash()).isNotEqualTo(machine.capture().hash());
+        assertThat(replicatedState(other)).isNotEqualTo(replicatedState(machine));
     }
 
     // ------------------------------------------------------------------ words

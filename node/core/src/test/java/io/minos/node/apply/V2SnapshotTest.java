@@ -1,5 +1,6 @@
 package io.minos.node.apply;
 
+import static io.minos.node.apply.OneNode.replicatedState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,7 @@ class V2SnapshotTest {
         fill(2_500);
         StateMachine restored = restored(written(machine));
         assertThat(written(restored)).isEqualTo(written(machine));
-        assertThat(restored.capture().hash()).isEqualTo(machine.capture().hash());
+        assertThat(replicatedState(restored)).isEqualTo(replicatedState(machine));
         V2Request.Builder expire = V2Request.newBuilder().setMethod(V2Request.Method.SYNC).setTime(EXPIRATION + 1_000);
         assertThat(apply(restored, expire)).isEqualTo(apply(machine, expire));
         assertThat(restored.v2().index()).isEqualTo(machine.v2().index()).isGreaterThan(2_500);
@@ -79,8 +80,8 @@ class V2SnapshotTest {
     }
 
     @Test
-    void its_users_are_part_of_snapshots_and_hashes() throws IOException {
-        int nobodys = machine.capture().hash();
+    void its_users_are_part_of_snapshots() throws IOException {
+        String nobodys = replicatedState(machine);
         for (V2AuthChange.Builder change : List.of(
                 V2AuthChange.newBuilder().setPutUser(V2UserPut.newBuilder().setUser(V2User.newBuilder().setName("root").setPasswordHash(ByteString.copyFromUtf8("#")))),
                 V2AuthChange.newBuilder().setPutRole(V2Role.newBuilder().setName("r").setRights(V2Rights.newBuilder().setRead(V2Names.newBuilder().addName("/a")))),
@@ -92,16 +93,16 @@ class V2SnapshotTest {
         assertThat(restored.v2Auth().isEnabled()).isTrue();
         assertThat(restored.v2Auth().roles()).containsOnlyKeys("guest", "r");
         assertThat(restored.v2Auth().users()).containsOnlyKeys("root");
-        assertThat(restored.capture().hash()).isEqualTo(machine.capture().hash()).isNotEqualTo(nobodys);
+        assertThat(replicatedState(restored)).isEqualTo(replicatedState(machine)).isNotEqualTo(nobodys);
         assertThat(StateMachine.ofNewCluster(List.of(), restored).v2Auth()).isEqualTo(machine.v2Auth());
     }
 
     @Test
-    void members_that_differ_in_the_v2_tree_have_different_hashes() {
+    void members_that_differ_in_the_v2_tree_have_different_snapshots() {
         StateMachine other = new StateMachine();
         apply(machine, put("/a", "1"));
         apply(other, put("/a", "2"));
-        assertThat(other.capture().hash()).isNotEqualTo(machine.capture().hash());
+        assertThat(replicatedState(other)).isNotEqualTo(replicatedState(machine));
     }
 
     @Test

@@ -48,7 +48,7 @@ class OrderedMapTest {
                 taken.add(new Taken(map.freeze(), new TreeMap<>(twin)));
             }
         }
-        assertThat(map.size()).isEqualTo(twin.size());
+        assertThat(values(map.peek(), new byte[0], null)).isEqualTo(List.copyOf(twin.values()));
         for (Taken one : taken) {
             assertThat(values(one.frozen, new byte[0], null)).isEqualTo(List.copyOf(one.expected.values()));
             for (int i = 0; i < 100; i++) {
@@ -72,7 +72,6 @@ class OrderedMapTest {
         for (int i = 0; i < 50_000; i++) {
             map.remove(ascending(i));
         }
-        assertThat(map.size()).isZero();
         map.peek().scanAll(value -> {
             throw new AssertionError(value);
         });

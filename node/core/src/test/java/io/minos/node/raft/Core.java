@@ -27,7 +27,7 @@ final class Core {
     private final ArrayDeque<Ready> underWay = new ArrayDeque<>();
 
     Core(RaftConfig config, HardState hardState, SnapshotMark mark, List<Entry> log) {
-        raft = new Raft(config, hardState, mark, log, new SplittableRandom(7));
+        raft = new Raft(config, hardState, mark, log, new SplittableRandom(7), line -> { });
         this.hardState = hardState;
     }
 
@@ -123,6 +123,10 @@ final class Core {
         raft.advance(ready.ticket());
         sent.addAll(ready.messagesAfterDurable());
         take();
+    }
+
+    Optional<Raft.Refusal> proposeMembership(Membership next) {
+        return raft.proposeMembership(next, ByteString.EMPTY);
     }
 
     Optional<Raft.Refusal> propose(String data) {

@@ -27,7 +27,7 @@ final class ElectionTest {
     @Test
     void election_timeouts_differ() {
         assertThat(LongStream.range(0, 20).map(seed -> {
-            Raft raft = new Raft(Core.CONFIG, HardState.NONE, new SnapshotMark(0, 0, THREE), List.of(), new SplittableRandom(seed));
+            Raft raft = new Raft(Core.CONFIG, HardState.NONE, new SnapshotMark(0, 0, THREE), List.of(), new SplittableRandom(seed), line -> { });
             long ticks = 0;
             for (; raft.status().role() == Role.FOLLOWER; ticks++) {
                 raft.tick();

@@ -71,7 +71,7 @@ final class MembershipTest {
     void the_only_voter_adds_a_second_alone_and_nothing_after_it() {
         Core core = settledLeader(ONE);
         Membership two = Membership.ofVoters(List.of(1L, 2L));
-        assertThat(core.raft.proposeMembership(two)).isEmpty();
+        assertThat(core.proposeMembership(two)).isEmpty();
         assertThat(core.raft.propose(ByteString.copyFromUtf8("later"))).isEmpty();
         assertThat(core.raft.status().commit()).as("not on its disk yet").isLessThan(core.raft.membershipIndex());
         core.sync();
@@ -82,7 +82,7 @@ final class MembershipTest {
     void the_only_voter_leads_until_it_has_added_the_second_however_slow_its_disk_is() {
         RaftConfig checkingQuorum = RaftConfig.of(1);
         Core core = Core.leader(checkingQuorum, 0, ONE);
-        assertThat(core.raft.proposeMembership(Membership.ofVoters(List.of(1L, 2L)))).isEmpty();
+        assertThat(core.proposeMembership(Membership.ofVoters(List.of(1L, 2L)))).isEmpty();
         for (int tick = 0; tick < 3 * checkingQuorum.electionTicks(); tick++) {
             core.raft.tick();
         }
@@ -98,16 +98,16 @@ final class MembershipTest {
     @Test
     void that_the_only_voter_added_a_second_stands_after_a_crash() {
         List<Entry> log = List.of(change(1, 1, Membership.ofVoters(List.of(1L, 2L))), entry(1, 2));
-        Raft raft = new Raft(RaftConfig.of(1), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1));
+        Raft raft = new Raft(RaftConfig.of(1), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1), line -> { });
         assertThat(raft.status().commit()).isEqualTo(1);
-        Raft second = new Raft(RaftConfig.of(2), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1));
+        Raft second = new Raft(RaftConfig.of(2), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1), line -> { });
         assertThat(second.status().commit()).as("it is not the one who decides").isZero();
     }
 
     @Test
     void a_change_is_in_force_when_it_is_in_the_log() {
         Core core = settledLeader(THREE);
-        assertThat(core.raft.proposeMembership(FOUR)).isEmpty();
+        assertThat(core.proposeMembership(FOUR)).isEmpty();
         core.sync();
         assertThat(core.status().membership()).isEqualTo(FOUR);
         assertThat(core.sent(Append.class)).extracting(Append::to).contains(4L);
@@ -130,10 +130,10 @@ final class MembershipTest {
     void one_voter_comes_or_goes_at_a_time() {
         Core core = settledLeader(THREE);
         for (Membership far : List.of(ONE, Membership.ofVoters(List.of(1L, 2L, 4L)), Membership.ofVoters(List.of()), Core.FIVE)) {
-            assertThat(core.raft.proposeMembership(far)).contains(Raft.Refusal.MORE_THAN_ONE_STEP);
+            assertThat(core.proposeMembership(far)).contains(Raft.Refusal.MORE_THAN_ONE_STEP);
         }
-        assertThat(core.raft.proposeMembership(with(List.of(1L, 2L, 3L), List.of(4L, 5L)))).as("learners are free").isEmpty();
-        assertThat(follower(THREE).raft.proposeMembership(FOUR)).contains(Raft.Refusal.NOT_LEADER);
+        assertThat(core.proposeMembership(with(List.of(1L, 2L, 3L), List.of(4L, 5L)))).as("learners are free").isEmpty();
+        assertThat(follower(THREE).proposeMembership(FOUR)).contains(Raft.Refusal.NOT_LEADER);
     }
 
     /** With two of them, a majority of all members would be there before one of the voters is. */
@@ -200,7 +200,7 @@ final class MembershipTest {
     @Test
     void a_snapshot_carries_the_membership_of_its_place_in_the_log() {
         Core core = settledLeader(THREE);
-        core.raft.proposeMembership(FOUR);
+        core.proposeMembership(FOUR);
         core.sync().acknowledged(2, 2).acknowledged(3, 2);
         assertThat(core.raft.markAt(1)).isEqualTo(new SnapshotMark(1, 1, THREE));
         assertThat(core.raft.markAt(2)).isEqualTo(new SnapshotMark(2, 1, FOUR));

@@ -404,7 +404,7 @@ final class RaftCluster {
         } else {
             nextVoters.add(id);
         }
-        leader.proposeMembership(new Membership(nextVoters, nextLearners));
+        leader.proposeMembership(new Membership(nextVoters, nextLearners), ByteString.EMPTY);
     }
 
     /** Any member that believes it leads: old leaders get their share of requests. */

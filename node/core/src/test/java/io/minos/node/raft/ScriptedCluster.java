@@ -152,7 +152,7 @@ final class ScriptedCluster {
     private void proposeMembership(ScriptCommand command) {
         ScriptedMember member = member(command.id());
         Membership next = command.membership();
-        member.tryTo(raft -> raft.proposeMembership(next));
+        member.tryTo(raft -> raft.proposeMembership(next, ByteString.EMPTY));
         member.carryOut();
     }
 

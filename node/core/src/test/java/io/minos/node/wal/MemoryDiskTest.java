@@ -275,8 +275,8 @@ final class MemoryDiskTest {
         MemoryWal wal = disk.open();
         wal.append(batch(entries(1, 1, 5, 100), new HardState(3, 2, 4)));
         wal.sync();
-        assertThat(disk.durableLastIndex()).isEqualTo(5);
-        assertThat(disk.durableHardState()).isEqualTo(new HardState(3, 2, 4));
+        assertThat(disk.durable().lastIndex()).isEqualTo(5);
+        assertThat(disk.durable().hardState()).isEqualTo(new HardState(3, 2, 4));
         wal.append(batch(entries(1, 6, 6, 1)));
         disk.flip(new Random(1));
         disk.wipe();

@@ -51,7 +51,7 @@ final class MemoryWalTest extends WalContract {
         assertThatThrownBy(wal::sync).isInstanceOf(WalFailedException.class);
         assertThatThrownBy(wal::sync).isInstanceOf(WalFailedException.class).hasMessageContaining("opened anew");
         assertThatThrownBy(() -> wal.append(batch(entries(1, 10, 10, 10)))).isInstanceOf(WalFailedException.class);
-        assertThat(disk.durableLastIndex()).isEqualTo(5);
+        assertThat(disk.durable().lastIndex()).isEqualTo(5);
         assertThat(disk.open().recovered().log()).isEqualTo(entries(1, 1, 9, 10));
     }
 

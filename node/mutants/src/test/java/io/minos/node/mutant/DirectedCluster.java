@@ -13,6 +13,7 @@ import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
 import io.minos.node.apply.Command;
 import io.minos.node.apply.Reads;
+import io.minos.node.auth.Claim;
 import io.minos.node.outcome.EtcdError;
 import io.minos.node.replica.Effects;
 import io.minos.node.replica.Effects.Outcome;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated cluster that a test drives step by step and observes as a client would. It begins with a leader. */
@@ -132,13 +134,17 @@ final class DirectedCluster {
         return cluster.members().keySet().stream().map(other -> new Link(other, member.id())).toList();
     }
 
+    private Stream<Link> linksOf(SimulatedMember member) {
+        return linksTo(member).stream().flatMap(link -> Stream.of(link, new Link(link.to(), link.from())));
+    }
+
     void isolate(SimulatedMember member) {
-        linksTo(member).forEach(link -> List.of(link, link.reversed()).forEach(network()::cut));
+        linksOf(member).forEach(network()::cut);
     }
 
     /** Ends the isolation, and leaves the member time to catch up. */
     void reconnect(SimulatedMember member) {
-        linksTo(member).forEach(link -> List.of(link, link.reversed()).forEach(network()::mend));
+        linksOf(member).forEach(network()::mend);
         run(3 * SECOND);
     }
 
@@ -214,7 +220,7 @@ final class DirectedCluster {
 
             @Override
             public void ended() {}
-        }).orElseThrow();
+        }, Claim.NOBODY).orElseThrow();
         member.requestWatch(stream, WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes(key)).setStartRevision(startRevision))
                 .build());

@@ -26,9 +26,4 @@ public record LogOptions(boolean json, String level, List<String> outputs, Sorte
         outputs = List.copyOf(outputs);
         packageLevels = Collections.unmodifiableSortedMap(new TreeMap<>(packageLevels));
     }
-
-    /** Creates options without rotation. */
-    public LogOptions(boolean json, String level, List<String> outputs, SortedMap<String, String> packageLevels) {
-        this(json, level, outputs, packageLevels, Optional.empty());
-    }
 }

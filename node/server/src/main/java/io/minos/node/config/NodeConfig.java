@@ -99,34 +99,6 @@ public record NodeConfig(
         }
     }
 
-    /** Creates a configuration with the defaults of all components after {@code catchUpEntries}. */
-    public NodeConfig(String name, Path dataDir, Path walDir, long snapshotCount, Duration heartbeatInterval,
-            Duration electionTimeout, List<URI> listenPeerUrls, List<URI> listenClientUrls, List<URI> listenMetricsUrls,
-            List<URI> advertisePeerUrls, List<URI> advertiseClientUrls, SortedMap<String, List<URI>> initialCluster,
-            String initialClusterToken, boolean newCluster, long quotaBackendBytes, int requestBytesMax, int txnOpsMax,
-            Optional<AutoCompaction> autoCompaction, Duration watchProgressInterval, AuthOptions auth,
-            CorruptionChecks corruptionChecks, boolean extensiveMetrics, LogOptions log, boolean preVote,
-            boolean strictReconfigCheck, boolean forceNewCluster, boolean enableV2, ClientConnections clientConnections,
-            TlsOptions clientTls, TlsOptions peerTls, int catchUpEntries) {
-        this(name, dataDir, walDir, snapshotCount, heartbeatInterval, electionTimeout, listenPeerUrls, listenClientUrls,
-                listenMetricsUrls, advertisePeerUrls, advertiseClientUrls, initialCluster, initialClusterToken,
-                newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth,
-                corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck, forceNewCluster, enableV2,
-                clientConnections, clientTls, peerTls,
-                catchUpEntries, List.of(), SNAPSHOTS_DEFAULT, 1, Optional.empty(), Optional.empty());
-    }
-
-    /** With as many entries behind a snapshot as etcd keeps. */
-    public NodeConfig(String name, Path dataDir, Path walDir, long snapshotCount, Duration heartbeatInterval, Duration electionTimeout, List<URI> listenPeerUrls, List<URI> listenClientUrls,
-            List<URI> listenMetricsUrls, List<URI> advertisePeerUrls, List<URI> advertiseClientUrls, SortedMap<String, List<URI>> initialCluster, String initialClusterToken, boolean newCluster,
-            long quotaBackendBytes, int requestBytesMax, int txnOpsMax, Optional<AutoCompaction> autoCompaction, Duration watchProgressInterval, AuthOptions auth,
-            CorruptionChecks corruptionChecks, boolean extensiveMetrics, LogOptions log, boolean preVote, boolean strictReconfigCheck, boolean forceNewCluster, boolean enableV2,
-            ClientConnections clientConnections, TlsOptions clientTls, TlsOptions peerTls) {
-        this(name, dataDir, walDir, snapshotCount, heartbeatInterval, electionTimeout, listenPeerUrls, listenClientUrls, listenMetricsUrls, advertisePeerUrls, advertiseClientUrls,
-                initialCluster, initialClusterToken, newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth, corruptionChecks, extensiveMetrics,
-                log, preVote, strictReconfigCheck, forceNewCluster, enableV2, clientConnections, clientTls, peerTls, CATCH_UP_ENTRIES);
-    }
-
     /**
      * Reads a command line (without the program's own name) as etcd 3.4 does: a config file counts alone; a flag and its
      * environment variable together are refused.
@@ -169,9 +141,5 @@ public record NodeConfig(
         SortedMap<Long, List<URI>> members = new TreeMap<>(Long::compareUnsigned);
         initialCluster.values().forEach(urls -> members.put(ClusterIds.memberId(urls, initialClusterToken), urls));
         return members;
-    }
-
-    public int electionTicks() {
-        return (int) (electionTimeout.toMillis() / heartbeatInterval.toMillis());
     }
 }

@@ -28,10 +28,6 @@ public final class Bytes extends OutputStream {
         return ByteBuffer.wrap(array, 0, size);
     }
 
-    public byte[] toByteArray() {
-        return Arrays.copyOf(array, size);
-    }
-
     @Override
     public void write(int b) {
         reserve(1);

@@ -45,11 +45,6 @@ public final class Front implements AutoCloseable {
                 throw new IllegalArgumentException("requestBytesMax " + requestBytesMax);
             }
         }
-
-        /** Cleartext only. */
-        public Options(List<URI> clientUrls, List<URI> metricsUrls, int requestBytesMax, Duration electionTimeout) {
-            this(clientUrls, metricsUrls, requestBytesMax, electionTimeout, ClientConnections.DEFAULT, Optional.empty());
-        }
     }
 
     /**

@@ -21,7 +21,7 @@ import java.util.Locale;
 
 /**
  * Snapshots in a directory, one file each, {@code <index>-<term>.snapshot} in hexadecimal. A damaged file is never
- * returned and never deleted, unless a newer whole one is kept; {@link #damaged} tells of it.
+ * returned and never deleted, unless a newer whole one is kept.
  */
 public final class FileSnapshotStore implements SnapshotStore {
     /** Not etcd's {@code .snap}: {@code etcdctl backup} renames what has that ending and is not of etcd's own form. */
@@ -54,9 +54,6 @@ public final class FileSnapshotStore implements SnapshotStore {
     public static FileSnapshotStore reading(Path dir) {
         return new FileSnapshotStore(dir);
     }
-
-    /** A file that is no whole snapshot. */
-    public record Damaged(Path file, String what) {}
 
     @Override
     public synchronized void save(SnapshotMark mark, Body body) throws IOException {
@@ -107,26 +104,10 @@ public final class FileSnapshotStore implements SnapshotStore {
                     marks.add(mark);
                 }
             } catch (IOException damaged) {
-                // told by damaged()
+                // A file with a damaged header is no snapshot.
             }
         }
         return List.copyOf(marks);
-    }
-
-    /** The files that are no whole snapshots; reads every body. */
-    public List<Damaged> damaged() throws IOException {
-        List<Damaged> damaged = new ArrayList<>();
-        for (Path file : snapshots()) {
-            try {
-                SnapshotMark mark = SnapshotFile.check(file).mark();
-                if (!isNamedFor(mark, file)) {
-                    damaged.add(new Damaged(file, "it holds the snapshot at " + mark.index() + " of term " + mark.term()));
-                }
-            } catch (IOException e) {
-                damaged.add(new Damaged(file, String.valueOf(e.getMessage())));
-            }
-        }
-        return List.copyOf(damaged);
     }
 
     @Override

@@ -20,10 +20,6 @@ final class OwnKey extends X509ExtendedKeyManager {
     private final Credentials.Identity server;
     private final Credentials.Identity client;
 
-    OwnKey(Credentials.Identity identity) {
-        this(identity, identity);
-    }
-
     OwnKey(Credentials.Identity server, Credentials.Identity client) {
         this.server = server;
         this.client = client;

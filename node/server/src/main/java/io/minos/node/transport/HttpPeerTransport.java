@@ -77,11 +77,6 @@ public final class HttpPeerTransport implements PeerTransport {
                 throw new IllegalArgumentException("silence " + silence + ", queueBytesMax " + queueBytesMax);
             }
         }
-
-        /** Cleartext only. */
-        public Options(long clusterId, long self, List<URI> listenUrls, List<URI> advertised, SortedMap<Long, List<URI>> peers, Duration silence, int queueBytesMax) {
-            this(clusterId, self, listenUrls, advertised, peers, silence, queueBytesMax, Optional.empty());
-        }
     }
 
     private final Options options;

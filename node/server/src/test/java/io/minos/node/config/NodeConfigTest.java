@@ -76,7 +76,6 @@ class NodeConfigTest {
         assertThat(config.catchUpEntries()).isEqualTo(5_000);
         assertThat(config.heartbeatInterval()).isEqualTo(Duration.ofMillis(100));
         assertThat(config.electionTimeout()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(config.electionTicks()).isEqualTo(10);
         assertThat(config.listenPeerUrls()).isEqualTo(peer);
         assertThat(config.advertisePeerUrls()).isEqualTo(peer);
         assertThat(config.listenClientUrls()).isEqualTo(client);
@@ -109,7 +108,7 @@ class NodeConfigTest {
         assertThat(config.dataDir()).isEqualTo(Path.of("/d"));
         assertThat(config.walDir()).isEqualTo(Path.of("/w"));
         assertThat(config.snapshotCount()).isEqualTo(7);
-        assertThat(config.electionTicks()).isEqualTo(10);
+        assertThat(config.electionTimeout()).isEqualTo(config.heartbeatInterval().multipliedBy(10));
         assertThat(config.listenClientUrls()).containsExactly(URI.create("http://127.0.0.1:20"), URI.create("http://[::1]:20"));
         assertThat(config.initialCluster().keySet()).containsExactly("a", "b", "c");
         assertThat(config.members()).hasSize(3).containsKey(config.memberId());
@@ -166,8 +165,9 @@ class NodeConfigTest {
 
     @Test
     void logs_go_where_they_are_to() {
-        assertThat(config("").log()).isEqualTo(new LogOptions(false, "info", List.of("stderr"), NO_LEVELS));
-        assertThat(config("--logger zap --log-level=warn --log-outputs stdout,a.log,stderr,stdout").log()).isEqualTo(new LogOptions(true, "warn", List.of("a.log", "stderr", "stdout"), NO_LEVELS));
+        assertThat(config("").log()).isEqualTo(new LogOptions(false, "info", List.of("stderr"), NO_LEVELS, Optional.empty()));
+        assertThat(config("--logger zap --log-level=warn --log-outputs stdout,a.log,stderr,stdout").log())
+                .isEqualTo(new LogOptions(true, "warn", List.of("a.log", "stderr", "stdout"), NO_LEVELS, Optional.empty()));
         assertThat(config("--logger zap --log-outputs systemd/journal").log().outputs()).containsExactly(LogOptions.JOURNAL);
     }
 
@@ -502,7 +502,8 @@ class NodeConfigTest {
         NodeConfig good = config("");
         assertThatThrownBy(() -> new NodeConfig("a", good.dataDir(), good.walDir(), 1, Duration.ofMillis(100), Duration.ofMillis(400), List.of(), List.of(), List.of(), List.of(),
                 List.of(), good.initialCluster(), "t", true, 0, 1, 1, Optional.empty(), Duration.ofMinutes(10), good.auth(),
-                        good.corruptionChecks(), false, good.log(), true, true, false, false, ClientConnections.DEFAULT, TlsOptions.NONE, TlsOptions.NONE))
+                        good.corruptionChecks(), false, good.log(), true, true, false, false, ClientConnections.DEFAULT, TlsOptions.NONE, TlsOptions.NONE,
+                        good.catchUpEntries(), List.of(), good.snapshotsMax(), good.walsMax(), Optional.empty(), Optional.empty()))
                                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.network.Ports;
 import io.minos.node.front.HttpWire.Answer;
-import io.minos.node.front.port.ClientPort;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,7 +56,7 @@ class EtcdWireParityTest {
         builder.environment().keySet().removeIf(key -> key.startsWith("ETCD_"));
         etcd = builder.start();
         theirs = new InetSocketAddress(InetAddress.getLoopbackAddress(), client);
-        front = ClientPort.start(new Front.Options(List.of(URI.create("http://127.0.0.1:0")), List.of(), REQUEST_BYTES_MAX, java.time.Duration.ofSeconds(1)), new FakeBackend());
+        front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), REQUEST_BYTES_MAX, java.time.Duration.ofSeconds(1)), new FakeBackend());
         ours = front.clientAddresses().get(0);
         awaitHealth();
     }

@@ -1,6 +1,5 @@
 package io.minos.node.front;
 
-import io.minos.node.front.port.ClientPort;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -20,7 +19,7 @@ public final class FrontBench {
         int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
         long begin = System.nanoTime();
         FakeBackend backend = new FakeBackend();
-        Front front = ClientPort.start(new Front.Options(List.of(URI.create("http://127.0.0.1:0")), List.of(), 1 << 20, java.time.Duration.ofSeconds(1)), backend);
+        Front front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), 1 << 20, java.time.Duration.ofSeconds(1)), backend);
         System.out.printf("started in %d ms%n", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         InetSocketAddress address = front.clientAddresses().get(0);
         if (clients == 0) {

@@ -9,7 +9,6 @@ import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.PutResponse;
 import io.minos.etcd.api.WatchResponse;
 import io.minos.node.front.HttpWire.Answer;
-import io.minos.node.front.port.ClientPort;
 import io.minos.node.outcome.EtcdError;
 import io.minos.node.outcome.EtcdError.Code;
 import java.io.IOException;
@@ -36,7 +35,7 @@ class FrontTest {
     @BeforeEach
     void start() throws IOException {
         List<URI> anyPort = List.of(URI.create("http://127.0.0.1:0"));
-        front = ClientPort.start(new Front.Options(anyPort, anyPort, REQUEST_BYTES_MAX, java.time.Duration.ofSeconds(1)), backend);
+        front = Fronts.start(Fronts.cleartext(anyPort, anyPort, REQUEST_BYTES_MAX, java.time.Duration.ofSeconds(1)), backend);
         address = front.clientAddresses().get(0);
     }
 
@@ -256,7 +255,7 @@ class FrontTest {
     @Test
     void a_port_that_is_taken_is_named() {
         URI taken = URI.create("http://127.0.0.1:" + address.getPort());
-        assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> ClientPort.start(new Front.Options(List.of(taken), List.of(), 1, java.time.Duration.ofSeconds(1)), backend)))
+        assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> Fronts.start(Fronts.cleartext(List.of(taken), List.of(), 1, java.time.Duration.ofSeconds(1)), backend)))
                 .isInstanceOf(IOException.class).hasMessageContaining(String.valueOf(address.getPort())).hasMessageContaining("in use");
     }
 

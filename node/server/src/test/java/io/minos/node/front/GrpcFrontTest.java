@@ -20,7 +20,6 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.minos.etcd.api.*;
-import io.minos.node.front.port.ClientPort;
 import io.minos.node.snapshot.etcd.FailingSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -57,7 +56,7 @@ class GrpcFrontTest {
 
     @BeforeEach
     void start() throws IOException {
-        front = ClientPort.start(new Front.Options(List.of(URI.create("http://127.0.0.1:0")), List.of(), REQUEST_BYTES_MAX, ELECTION_TIMEOUT), backend);
+        front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), REQUEST_BYTES_MAX, ELECTION_TIMEOUT), backend);
         address = front.clientAddresses().get(0);
         channel = channelTo(address.getPort());
         kv = KVGrpc.newBlockingStub(channel);

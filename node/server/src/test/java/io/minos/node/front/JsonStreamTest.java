@@ -3,7 +3,6 @@ package io.minos.node.front;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.etcd.api.WatchResponse;
-import io.minos.node.front.port.ClientPort;
 import io.minos.node.outcome.EtcdError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,7 +25,7 @@ class JsonStreamTest {
 
     @BeforeEach
     void start() throws IOException {
-        front = ClientPort.start(new Front.Options(List.of(URI.create("http://127.0.0.1:0")), List.of(), 4096, Duration.ofSeconds(1)), backend);
+        front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), 4096, Duration.ofSeconds(1)), backend);
         InetSocketAddress address = front.clientAddresses().get(0);
         wire = new HttpWire(address);
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.network.Ports;
 import io.minos.node.config.TlsOptions;
-import io.minos.node.front.port.ClientPort;
 import io.minos.node.tls.Authority;
 import io.minos.node.tls.Authority.Issued;
 import io.minos.node.tls.Tls;
@@ -66,7 +65,7 @@ class TlsFrontTest {
         stop();
         Tls tls = Tls.open(options, dir, List.of());
         List<URI> metrics = List.of(URI.create("https://127.0.0.1:0"));
-        front = ClientPort.start(new Front.Options(List.of(urls).stream().map(URI::create).toList(), metrics, 1 << 20, Duration.ofSeconds(1),
+        front = Fronts.start(new Front.Options(List.of(urls).stream().map(URI::create).toList(), metrics, 1 << 20, Duration.ofSeconds(1),
                 io.minos.node.config.ClientConnections.DEFAULT, Optional.of(tls)), backend);
         address = front.clientAddresses().get(0);
     }

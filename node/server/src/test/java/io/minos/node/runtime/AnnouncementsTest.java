@@ -34,7 +34,7 @@ class AnnouncementsTest {
                 Membership.ofVoters(List.of(SELF, OTHER)));
         var members = new TreeMap<>(Map.of(SELF, Member.newBuilder().setID(SELF).setName(publishedName).build()));
         var now = new Published(raft, 1, 0, 0, new Stamp(0, SELF, term), List.of(), members, new TreeSet<>(),
-                V2Auth.INITIAL, 0, 0, 0, 0, 0, 0, false);
+                V2Auth.INITIAL, 0, 0, 0, 0, 0, 0, false, List.of());
         return announcements.due(now, version, millis * 1_000_000).stream().map(Command::getRequestCase).toList();
     }
 

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import io.minos.node.config.LogOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class LogLevelsTest {
     }
 
     private static void levels(Map<String, String> packageLevels) {
-        Logs.levels(new LogOptions(false, "info", List.of("stderr"), new TreeMap<>(packageLevels)));
+        Logs.levels(new LogOptions(false, "info", List.of("stderr"), new TreeMap<>(packageLevels), Optional.empty()));
     }
 
     @Test

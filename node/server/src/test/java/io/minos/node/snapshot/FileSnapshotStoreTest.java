@@ -1,6 +1,7 @@
 package io.minos.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.protobuf.ByteString;
 import io.minos.node.raft.SnapshotMark;
@@ -57,7 +58,7 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
     }
 
     @Test
-    void damaged_files_are_told_with_the_reason_and_go_when_newer_ones_are_kept() throws IOException {
+    void damaged_files_are_refused_with_the_reason_and_go_when_newer_ones_are_kept() throws IOException {
         FileSnapshotStore store = FileSnapshotStore.open(dir);
         for (long index = 1; index <= 4; index++) {
             store.save(Batches.mark(index, 1), out -> out.write(new byte[50]));
@@ -65,13 +66,10 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
         flipBit(Batches.mark(1, 1), 90);
         flipBit(Batches.mark(2, 1), 3);
         Files.copy(file(Batches.mark(4, 1)), file(Batches.mark(9, 1)));
-        assertThat(store.damaged()).extracting(FileSnapshotStore.Damaged::file)
-                .containsExactly(file(Batches.mark(9, 1)), file(Batches.mark(2, 1)), file(Batches.mark(1, 1)));
-        assertThat(store.damaged()).extracting(FileSnapshotStore.Damaged::what)
-                .satisfiesExactly(
-                        what -> assertThat(what).contains("holds the snapshot at 4"),
-                        what -> assertThat(what).contains("does not begin as one"),
-                        what -> assertThat(what).contains("checksum"));
+        assertThatIOException().isThrownBy(() -> store.open(Batches.mark(9, 1))).withMessageContaining("instead of");
+        assertThatIOException().isThrownBy(() -> store.open(Batches.mark(2, 1)))
+                .withMessageContaining("does not begin as one");
+        assertThatIOException().isThrownBy(() -> store.open(Batches.mark(1, 1))).withMessageContaining("checksum");
         store.prune(Batches.mark(4, 1), 0);
         try (Stream<Path> files = Files.list(dir)) {
             assertThat(files).containsExactlyInAnyOrder(file(Batches.mark(4, 1)), file(Batches.mark(9, 1)));
@@ -102,7 +100,6 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
         assertThat(store.open(Batches.mark(3, 1)).readAllBytes()).containsExactly(3);
         assertThat(store.fileBytes(Batches.mark(3, 1))).isEqualTo(store.fileBytes(Batches.mark(4, 1)));
         assertThat(store.read(Batches.mark(3, 1), 0, 1000)).hasSize((int) store.fileBytes(Batches.mark(4, 1)));
-        assertThat(store.damaged()).isEmpty();
 
         store.save(Batches.mark(3, 1), out -> out.write(3)); // as a member does that took it again
         assertThat(store.list()).as("each once").hasSize(4);

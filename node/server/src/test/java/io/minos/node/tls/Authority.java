@@ -128,7 +128,8 @@ public final class Authority {
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = Arrays.stream(own).map(issued -> new OwnKey(new Credentials.Identity(issued.keys().getPrivate(), List.of(issued.certificate())))).toArray(KeyManager[]::new);
+            KeyManager[] keys = Arrays.stream(own).map(issued -> new Credentials.Identity(issued.keys().getPrivate(), List.of(issued.certificate())))
+                .map(identity -> new OwnKey(identity, identity)).toArray(KeyManager[]::new);
             context.init(keys, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {

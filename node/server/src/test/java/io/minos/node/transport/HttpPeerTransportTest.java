@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -68,7 +69,7 @@ class HttpPeerTransportTest {
 
         /** @param before what happens on the transport's thread: may hold it up */
         Member(long id, long cluster, int port, TreeMap<Long, List<URI>> peers, Consumer<Runnable> before) throws IOException {
-            var options = new HttpPeerTransport.Options(cluster, id, List.of(url(port)), List.of(), peers, silence, QUEUE_BYTES);
+            var options = new HttpPeerTransport.Options(cluster, id, List.of(url(port)), List.of(), peers, silence, QUEUE_BYTES, Optional.empty());
             transport = HttpPeerTransport.start(options, message -> before.accept(() -> received.add(message)));
             open.add(transport);
         }

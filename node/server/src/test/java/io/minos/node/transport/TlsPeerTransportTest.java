@@ -228,7 +228,7 @@ class TlsPeerTransportTest {
         TreeMap<Long, List<URI>> peers = new TreeMap<>();
         peers.put(2L, List.of(URI.create("http://127.0.0.1:" + port)));
         HttpPeerTransport plain = HttpPeerTransport.start(
-                new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(), peers, NEVER_SILENT, 1 << 20), message -> { });
+                new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(), peers, NEVER_SILENT, 1 << 20, Optional.empty()), message -> { });
         open.add(plain);
         assertThat(echo(plain)).contains("PeerCallException");
     }

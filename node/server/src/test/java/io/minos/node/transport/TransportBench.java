@@ -8,6 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -50,6 +51,6 @@ public final class TransportBench {
     private static HttpPeerTransport.Options options(long self, int port, long peer, int peerPort) {
         TreeMap<Long, List<URI>> peers = new TreeMap<>();
         peers.put(peer, List.of(URI.create("http://127.0.0.1:" + peerPort)));
-        return new HttpPeerTransport.Options(7, self, List.of(URI.create("http://127.0.0.1:" + port)), List.of(), peers, Duration.ofSeconds(1), 1 << 24);
+        return new HttpPeerTransport.Options(7, self, List.of(URI.create("http://127.0.0.1:" + port)), List.of(), peers, Duration.ofSeconds(1), 1 << 24, Optional.empty());
     }
 }

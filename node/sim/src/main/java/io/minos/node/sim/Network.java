@@ -12,11 +12,7 @@ public final class Network {
     private static final int ENDS_MAX = 1 << 12;
 
     /** One direction. */
-    public record Link(long from, long to) {
-        public Link reversed() {
-            return new Link(to, from);
-        }
-    }
+    public record Link(long from, long to) {}
 
     /**
      * What faults have done to messages since the world began; what the world does of itself ({@link WorldOptions.Net}) is not
@@ -28,12 +24,7 @@ public final class Network {
      * @param delayed arrived later than they would have
      * @param held by a clogged link, for a time or for ever
      */
-    public record Traffic(long swallowed, long lost, long duplicated, long delayed, long held) {
-        /** Whatever happened to them. */
-        public long touched() {
-            return swallowed + lost + duplicated + delayed + held;
-        }
-    }
+    public record Traffic(long swallowed, long lost, long duplicated, long delayed, long held) {}
 
     private final Agenda agenda;
     private final WorldOptions.Net options;

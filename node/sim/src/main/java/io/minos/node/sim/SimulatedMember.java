@@ -314,10 +314,6 @@ public final class SimulatedMember {
     }
 
     /** Opens a stream: its number in this life, or empty if nobody listens. */
-    public Optional<Long> openWatch(WatchSink sink) {
-        return openWatch(sink, Claim.NOBODY);
-    }
-
     public Optional<Long> openWatch(WatchSink sink, Claim claim) {
         return life.map(running -> running.openWatch(sink, claim));
     }

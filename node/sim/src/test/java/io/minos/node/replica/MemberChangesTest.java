@@ -12,6 +12,7 @@ import io.minos.node.apply.MemberAdd;
 import io.minos.node.apply.MemberPromote;
 import io.minos.node.apply.MemberRemove;
 import io.minos.node.apply.MemberUpdate;
+import io.minos.node.auth.Claim;
 import io.minos.node.outcome.EtcdError;
 import io.minos.node.raft.Membership;
 import io.minos.node.raft.Role;
@@ -172,7 +173,8 @@ class MemberChangesTest extends ClusterStory {
         SimulatedMember gone = follower();
         gone.pause(); // so that these calls find it alive: it ends when it has answered them
         answer(change(remove(gone.id())), MemberRemoveResponse.class);
-        List<Long> calls = Stream.<LongFunction<Event>>of(Event.Read::new, Event.LocalRead::new, number -> new Event.Propose(number, put("k")),
+        List<Long> calls = Stream.<LongFunction<Event>>of(Event.Read::new, number -> new Event.LocalRead(number, Claim.NOBODY),
+                number -> new Event.Propose(number, put("k")),
                 number -> new Event.ChangeMembers(number, remove(1)), number -> new Event.RenewLease(number, 7), Event.Defragment::new, Event.Capture::new)
                 .map(event -> send(gone, event)).toList();
         gone.resume();

@@ -8,6 +8,7 @@ import io.minos.etcd.api.WatchResponse;
 import io.minos.node.apply.Command;
 import io.minos.node.apply.MemberAdd;
 import io.minos.node.apply.MemberRemove;
+import io.minos.node.auth.Claim;
 import io.minos.node.raft.Message;
 import io.minos.node.raft.Role;
 import io.minos.node.replica.Effects.Outcome;
@@ -72,7 +73,7 @@ class FaultsTest {
             public void ended() {
                 throw new AssertionError("the stream ended");
             }
-        }).orElseThrow();
+        }, Claim.NOBODY).orElseThrow();
         member.resume();
         member.requestWatch(stream,
                 WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.getDefaultInstance()).build());

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class NetworkTest {
     private static final long MILLI = 1_000_000;
     private static final Link LINK = new Link(1, 2);
+    private static final Network.Traffic UNTOUCHED = new Network.Traffic(0, 0, 0, 0, 0);
 
     private final Agenda agenda = new Agenda();
     private final List<Long> arrived = new ArrayList<>();
@@ -61,7 +62,7 @@ class NetworkTest {
         network.mend(LINK);
         send(network, 10);
         assertThat(arrived).isEqualTo(numbers(10));
-        assertThat(network.traffic(LINK.reversed()).touched()).isZero();
+        assertThat(network.traffic(new Network.Link(LINK.to(), LINK.from()))).isEqualTo(UNTOUCHED);
     }
 
     @Test
@@ -117,7 +118,7 @@ class NetworkTest {
         send(network, 1000);
         assertThat(arrived.stream().distinct().count()).isBetween(750L, 850L);
         assertThat(arrived.size()).isGreaterThan(850);
-        assertThat(network.traffic(LINK).touched()).isZero();
+        assertThat(network.traffic(LINK)).isEqualTo(UNTOUCHED);
     }
 
     @Test

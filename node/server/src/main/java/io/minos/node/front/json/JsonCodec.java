@@ -47,12 +47,6 @@ public final class JsonCodec {
 
     // ---- message to JSON
 
-    public static Bytes write(Message message) {
-        Bytes out = new Bytes(256);
-        write(message, out);
-        return out;
-    }
-
     /** A line of a response stream. */
     public static void writeResult(Message message, Bytes out) {
         out.write(RESULT, 0, RESULT.length);

@@ -36,23 +36,12 @@ public final class ClientPort {
 
     private ClientPort() {}
 
-    /** Serves at return. An IOException says which address could not be had. */
-    public static Front start(Front.Options options, Backend backend) throws IOException {
-        Front front = bind(options, backend, Optional.empty());
-        front.serve();
-        return front;
-    }
-
     /**
      * See {@link Front#bind}.
      *
      * @param v2 if the v2 API is enabled
+     * @param corsOrigins the allowed origins; an empty list allows all
      */
-    public static Front bind(Front.Options options, Backend backend, Optional<V2Backend> v2) throws IOException {
-        return bind(options, backend, v2, List.of());
-    }
-
-    /** @param corsOrigins the allowed origins; an empty list allows all */
     public static Front bind(Front.Options options, Backend backend, Optional<V2Backend> v2, List<String> corsOrigins)
             throws IOException {
         OpenStreams streams = new OpenStreams(UnsentBytes.ofThisProcess());

@@ -59,11 +59,6 @@ public final class EtcdSnapshot {
         return image.bytes();
     }
 
-    /** All that {@link #writeTo} writes. */
-    public long bytes() {
-        return image.bytes() + HASH_BYTES;
-    }
-
     /** The database and its hash. The same state gives the same bytes. Flushes, does not close. */
     public void writeTo(OutputStream out) throws IOException {
         DigestOutputStream hashed = new DigestOutputStream(out, sha256());

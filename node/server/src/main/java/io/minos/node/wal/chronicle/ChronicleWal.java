@@ -13,7 +13,6 @@ import io.minos.node.wal.WalContents;
 import io.minos.node.wal.WalFailedException;
 import io.minos.node.wal.WalRecord;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -341,21 +340,6 @@ public final class ChronicleWal implements Wal {
     @Override
     public boolean hasReserve() {
         return reserve.hasRoom();
-    }
-
-    @Override
-    public long sizeBytes() {
-        try {
-            long bytes = 0;
-            for (String ending : List.of(SegmentFiles.SEALED, SegmentFiles.ACTIVE, SegmentFiles.PRECREATED)) {
-                for (Path file : SegmentFiles.list(directory.path(), ending).values()) {
-                    bytes += file.toFile().length();
-                }
-            }
-            return bytes;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Syncs, unless the log failed; and says so in a last record, so that later damage is known as such. */

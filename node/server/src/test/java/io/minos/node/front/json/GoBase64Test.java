@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.node.front.Bytes;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class GoBase64Test {
         Bytes out = new Bytes(8);
         char[] padded = ("##" + text + "##").toCharArray();
         GoBase64.decode(padded, 2, text.length(), out);
-        return out.toByteArray();
+        return Arrays.copyOf(out.array(), out.size());
     }
 
     @Test

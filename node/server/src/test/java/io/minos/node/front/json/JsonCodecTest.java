@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.etcd.api.*;
+import io.minos.node.front.Bytes;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonCodecTest {
     private static String json(Message message) {
-        return new String(JsonCodec.write(message).toByteArray(), StandardCharsets.UTF_8);
+        Bytes out = new Bytes(256);
+        JsonCodec.write(message, out);
+        return new String(out.array(), 0, out.size(), StandardCharsets.UTF_8);
     }
 
     private static <M extends Message> M read(String json, M prototype) throws BadJsonException {

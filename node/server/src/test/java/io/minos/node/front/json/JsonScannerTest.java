@@ -21,7 +21,7 @@ class JsonScannerTest {
         for (int at = 0; at < bytes.length; at += pieceBytes) {
             ByteBuffer piece = ByteBuffer.wrap(bytes, at, Math.min(pieceBytes, bytes.length - at));
             while (scanner.feed(piece, value)) {
-                values.add(new String(value.toByteArray(), StandardCharsets.UTF_8));
+                values.add(new String(value.array(), 0, value.size(), StandardCharsets.UTF_8));
                 value.clear();
             }
         }

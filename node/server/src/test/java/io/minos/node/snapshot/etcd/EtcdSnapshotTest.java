@@ -94,8 +94,7 @@ class EtcdSnapshotTest {
         States.save(state, file);
         byte[] first = Files.readAllBytes(file);
         States.save(state, file);
-        assertThat(Files.readAllBytes(file)).isEqualTo(first).hasSize((int) snapshot.bytes());
-        assertThat(snapshot.bytes()).isEqualTo(snapshot.databaseBytes() + 32);
+        assertThat(Files.readAllBytes(file)).isEqualTo(first).hasSize((int) snapshot.databaseBytes() + 32);
     }
 
     @Test

@@ -161,11 +161,11 @@ final class ChronicleWalTest {
         try (ChronicleWal wal = open()) {
             wal.append(batch(entries(1, 1, 1000, 900), new HardState(1, 1, 1000)));
             wal.sync();
-            long before = wal.sizeBytes();
+            long before = bytesOnDisk();
             int segments = SegmentFiles.segments(dir).size();
             wal.release(mark(900, 1));
             assertThat(SegmentFiles.segments(dir)).hasSizeLessThan(segments - 3);
-            assertThat(wal.sizeBytes()).isLessThan(before);
+            assertThat(bytesOnDisk()).isLessThan(before);
             wal.append(batch(entries(1, 1001, 1400, 900)));
         }
         try (ChronicleWal wal = open()) {
@@ -445,5 +445,9 @@ final class ChronicleWalTest {
                 Files.copy(file, copy.resolve(file.getFileName()));
             }
         }
+    }
+
+    private long bytesOnDisk() throws IOException {
+        return SegmentFiles.segments(dir).values().stream().mapToLong(file -> file.toFile().length()).sum();
     }
 }

@@ -64,11 +64,6 @@ public final class AppliedHistory {
         return revision < FIRST_REVISION ? List.of() : byRevision.get((int) (revision - FIRST_REVISION));
     }
 
-    /** All that came after this revision, revision by revision. O(1); to be read before the simulation goes on. */
-    public List<List<Change>> eventsAfter(long revision) {
-        return byRevision.subList((int) Math.min(byRevision.size(), Math.max(0, revision + 1 - FIRST_REVISION)), byRevision.size());
-    }
-
     /** The key as it was. */
     public Optional<KeyValue> find(ByteString key, long atRevision) {
         return at(ofKey.getOrDefault(key, List.of()), atRevision);

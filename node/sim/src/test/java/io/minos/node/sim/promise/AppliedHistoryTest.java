@@ -27,9 +27,9 @@ class AppliedHistoryTest {
 
     @Test
     void events_come_revision_by_revision_with_what_was_before() {
-        assertThat(made.history.eventsAfter(2)).containsExactly(
-                List.of(new Change(a3, a2), new Change(b3, KeyValue.getDefaultInstance())), List.of(new Change(a4, a3)));
-        assertThat(made.history.eventsAfter(4)).isEmpty();
+        assertThat(made.history.changesOf(3))
+                .containsExactly(new Change(a3, a2), new Change(b3, KeyValue.getDefaultInstance()));
+        assertThat(made.history.changesOf(4)).containsExactly(new Change(a4, a3));
         assertThat(made.history.newest()).isEqualTo(4);
     }
 

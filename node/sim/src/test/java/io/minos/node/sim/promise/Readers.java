@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.node.apply.Reads;
+import io.minos.node.auth.Claim;
 import io.minos.node.outcome.Outcome.Done;
 import io.minos.node.replica.Effects.Outcome;
 import io.minos.node.replica.Event;
@@ -43,7 +44,7 @@ final class Readers {
 
     private void read(SimulatedMember member, RangeRequest range) {
         long floor = promise.floor();
-        clients.ask(member, range.getSerializable() ? Event.LocalRead::new : Event.Read::new, outcome -> {
+        clients.ask(member, range.getSerializable() ? call -> new Event.LocalRead(call, Claim.NOBODY) : Event.Read::new, outcome -> {
             if (outcome instanceof Outcome.Granted granted && Reads.range(granted.view(), range, granted.stamp()) instanceof Done<RangeResponse> done) {
                 answered(member, range, done.response(), floor);
             }

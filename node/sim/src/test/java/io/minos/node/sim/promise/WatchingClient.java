@@ -6,6 +6,7 @@ import io.minos.etcd.api.WatchCreateRequest.FilterType;
 import io.minos.etcd.api.WatchProgressRequest;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
+import io.minos.node.auth.Claim;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.WatchSink;
@@ -87,7 +88,7 @@ final class WatchingClient {
         }
 
         void begin() {
-            Optional<Long> opened = member.openWatch(this);
+            Optional<Long> opened = member.openWatch(this, Claim.NOBODY);
             if (opened.isEmpty()) {
                 watchSoon();
                 return;
