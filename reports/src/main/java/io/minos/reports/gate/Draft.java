@@ -91,7 +91,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         Map<String, Integer> checks = new LinkedHashMap<>();
         reliable(counted, WeighedRun::checks).forEach(check -> checks.put(check, 1));
         Policy policy = new Policy("", scenarios, targets, checks, amounts(counting), 0, limits(counting, counted),
-                null, null, List.of(), runLimits, coverage(counting), hunt(counting, evidence.campaigns()));
+                null, null, List.of(), runLimits, coverage(counting), hunt(counting, evidence.campaigns()),
+                List.of(), true, List.of());
         List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.ownWithStates().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
         return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList(),

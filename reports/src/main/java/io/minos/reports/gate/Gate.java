@@ -3,24 +3,16 @@ package io.minos.reports.gate;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.Waiver;
 import io.minos.reports.runs.CandidatePattern;
-import io.minos.reports.runs.RecordedRun;
-import io.minos.reports.runs.RecordedRuns;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /** Decides whether a release ships: it finds the candidates, and holds the policy against each one's own runs. */
 public final class Gate {
     private Gate() {}
-
-    /** Decides from runs alone: without campaigns, and with every scenario known by its name. */
-    public static Decision decide(Policy policy, RecordedRuns runs, List<RecordedRun> baseline, Clock clock) {
-        return decide(policy, new Evidence(runs, List.of(), baseline, Map.of()), List.of(), clock);
-    }
 
     /**
      * @param picks choose among the builds that fit the policy's targets

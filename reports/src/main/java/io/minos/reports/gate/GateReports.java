@@ -28,11 +28,6 @@ public final class GateReports {
 
     private GateReports() {}
 
-    /** As below, with all alerts of SARIF on the policy's first line. */
-    public static void write(Path directory, Decision decision) throws IOException {
-        write(directory, decision, finding -> 1, warning -> { });
-    }
-
     /**
      * Writes all reports, each whole or not at all, in place of older ones.
      *

@@ -51,53 +51,6 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         assertions = List.copyOf(assertions);
     }
 
-    /** Demands no assertions. */
-    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
-            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
-            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
-            List<CoverageDemand> coverage, HuntDemand hunt, List<String> proved, boolean allowsLostWrites) {
-        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
-                hunt, proved, allowsLostWrites, List.of());
-    }
-
-    /** Demands no proofs, and allows the losses that the guarantees allow. */
-    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
-            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
-            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
-            List<CoverageDemand> coverage, HuntDemand hunt) {
-        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
-                hunt, List.of(), true);
-    }
-
-    /** Demands no hunt. */
-    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
-            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
-            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits,
-            List<CoverageDemand> coverage) {
-        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits, coverage,
-                HuntDemand.NONE);
-    }
-
-    /** Demands no coverage. */
-    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
-            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
-            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers, RunLimits runLimits) {
-        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, runLimits,
-                List.of());
-    }
-
-    /** Counts runs of any age. */
-    public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
-            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
-            @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers) {
-        this(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers, RunLimits.NONE);
-    }
-
-    /** Demands nothing of its own. */
-    public Policy(String name) {
-        this(name, Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of());
-    }
-
     /** Returns the policy with a waiver for each entry of the baseline. */
     public Policy accepting(Baseline baseline) {
         List<Waiver> all = Stream.concat(waivers.stream(),
@@ -172,10 +125,6 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
         public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching) {
             this(fingerprint, reason, owner, until, matching, "", "", List.of(), "");
-        }
-
-        public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until) {
-            this(fingerprint, reason, owner, until, "");
         }
 
         /** Returns the waiver that covers what an entry of a baseline accepts. */

@@ -32,8 +32,4 @@ public record Call(Event invocation, Optional<Event> completion, long endNanos) 
     public long startNanos() {
         return invocation.timeNanos();
     }
-
-    public long latencyNanos() {
-        return endNanos - startNanos();
-    }
 }

@@ -29,8 +29,6 @@ public final class Sighting {
     private static final Pattern HISTORY_OF_KEY = Pattern.compile(", create \\d+(, version \\d+)?(?=\\))");
     private static final Pattern MILLIS = Pattern.compile("\\b(\\d{4,12}) ms\\b");
     private static final int SAYS_MAX = 70;
-    /** A fault that was healed longer ago than this is no longer news. */
-    private static final long LATELY_NANOS = 10_000_000_000L;
 
     private Sighting() {}
 
@@ -73,14 +71,6 @@ public final class Sighting {
         }
         String says = call.says().length() <= SAYS_MAX ? call.says() : call.says().substring(0, SAYS_MAX - 1) + "…";
         return "“" + says + "”" + (call.node().isEmpty() ? "" : " on " + call.node());
-    }
-
-    /** The latest fault by then, as "3.2 s after n2, the leader, was killed"; empty: none was in force or had just ended. */
-    public static Optional<String> fault(Judgement judgement, long nanos) {
-        return judgement.faults().stream()
-                .filter(fault -> mayMatter(fault) && fault.effectNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
-                .max(Comparator.comparingLong(FaultRecord::effectNanos))
-                .map(fault -> Units.duration(nanos - fault.effectNanos()) + " after " + hit(fault, judgement.availability().leaderChanges()));
     }
 
     /**

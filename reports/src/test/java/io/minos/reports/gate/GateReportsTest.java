@@ -1,5 +1,7 @@
 package io.minos.reports.gate;
 
+import static io.minos.reports.gate.GatedRuns.evidence;
+import static io.minos.reports.gate.GatedRuns.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -32,11 +34,12 @@ class GateReportsTest {
     void write() throws IOException {
         Path run = Files.createDirectories(directory.resolve("a run #1"));
         Files.createFile(run.resolve("report.html"));
-        var waiver = new Waiver(GatedRuns.STALE, NASTY, "ana", LocalDate.of(2026, 12, 31));
-        var policy = new Policy("ci/my policy.yaml", Map.of(NASTY, 2), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of(waiver));
+        var waiver = new Waiver(GatedRuns.STALE, NASTY, "ana", LocalDate.of(2026, 12, 31), "");
+        var policy = policy("ci/my policy.yaml", Map.of(NASTY, 2), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of(waiver));
         RecordedRuns runs = GatedRuns.runs(GatedRuns.stale(run.toString()), GatedRuns.clean("b"));
         Path out = Files.createDirectories(directory.resolve("out"));
-        GateReports.write(out, Gate.decide(policy, runs, List.of(), Clock.fixed(Instant.parse("2026-12-21T00:00:00Z"), ZoneOffset.UTC)));
+        Clock clock = Clock.fixed(Instant.parse("2026-12-21T00:00:00Z"), ZoneOffset.UTC);
+        GateReports.write(out, Gate.decide(policy, evidence(runs), List.of(), clock), finding -> 1, warning -> { });
     }
 
     private String text(String name) throws IOException {

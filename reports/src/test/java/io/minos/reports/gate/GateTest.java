@@ -2,6 +2,8 @@ package io.minos.reports.gate;
 
 import static io.minos.reports.gate.GatedRuns.check;
 import static io.minos.reports.gate.GatedRuns.clean;
+import static io.minos.reports.gate.GatedRuns.evidence;
+import static io.minos.reports.gate.GatedRuns.policy;
 import static io.minos.reports.gate.GatedRuns.runs;
 import static io.minos.reports.gate.GatedRuns.stale;
 import static io.minos.reports.gate.GatedRuns.unknown;
@@ -40,10 +42,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GateTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 12, 21);
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-12-21T23:59:59Z"), ZoneOffset.UTC);
-    private static final Policy NONE = new Policy("policy.yaml");
+    private static final Policy NONE = policy("policy.yaml");
 
     private static Decision decide(Policy policy, RecordedRun... runs) {
-        return Gate.decide(policy, runs(runs), List.of(writing("before", 5)), CLOCK);
+        return Gate.decide(policy, evidence(runs(runs), writing("before", 5)), List.of(), CLOCK);
     }
 
     /** With the one demand that a rule has. */
@@ -98,31 +100,31 @@ class GateTest {
     }
 
     private static Policy covering(Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks) {
-        return new Policy("", scenarios, targets, checks, Map.of(), 0, Map.of(), null, null, List.of());
+        return policy("", scenarios, targets, checks, Map.of(), 0, Map.of(), null, null, List.of());
     }
 
     private static Policy least(Amount amount, long count) {
-        return new Policy("", Map.of(), Map.of(), Map.of(), Map.of(amount, count), 0, Map.of(), null, null, List.of());
+        return policy("", Map.of(), Map.of(), Map.of(), Map.of(amount, count), 0, Map.of(), null, null, List.of());
     }
 
     private static Policy limit(Measure measure, long millis) {
-        return new Policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(measure, Duration.ofMillis(millis)), null, null, List.of());
+        return policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(measure, Duration.ofMillis(millis)), null, null, List.of());
     }
 
     private static Policy slower(Speed speed, double percent) {
-        return new Policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), new Performance("before", Map.of(speed, percent)), null, List.of());
+        return policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), new Performance("before", Map.of(speed, percent)), null, List.of());
     }
 
     private static Policy bugs(long oneRunIn, double confidence) {
-        return new Policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, new Bugs(oneRunIn, confidence), List.of());
+        return policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, new Bugs(oneRunIn, confidence), List.of());
     }
 
     private static Policy allowing(int runs, Waiver... waivers) {
-        return new Policy("", Map.of(), Map.of(), Map.of(), Map.of(), runs, Map.of(), null, null, List.of(waivers));
+        return policy("", Map.of(), Map.of(), Map.of(), Map.of(), runs, Map.of(), null, null, List.of(waivers));
     }
 
     private static Waiver until(LocalDate day) {
-        return new Waiver(GatedRuns.STALE, "known", "ana", day);
+        return new Waiver(GatedRuns.STALE, "known", "ana", day, "");
     }
 
     /** Two clean runs, with a median latency of 6 ms after 5 ms. */
@@ -187,7 +189,7 @@ class GateTest {
         logs.anomaly("panic", "n1 logged: panic: bad index", null, List.of(), List.of());
         logs.doubt("n2 exited, and its log does not say why");
 
-        Decision decision = decide(allowing(0, until(TODAY), new Waiver(GatedRuns.PANIC, "known", "ana", TODAY)), stale("a", logs.result("")));
+        Decision decision = decide(allowing(0, until(TODAY), new Waiver(GatedRuns.PANIC, "known", "ana", TODAY, "")), stale("a", logs.result("")));
 
         assertThat(decision.verdict()).isEqualTo(Verdict.UNKNOWN);
     }
@@ -201,8 +203,8 @@ class GateTest {
     void what_is_unknown_or_unusable_takes_from_one_budget_and_is_named() {
         var runs = new RecordedRuns(List.of(clean("a"), unknown("b")), List.of(new RecordedRuns.Unusable(Path.of("c"), "It is torn.")), 0);
 
-        assertThat(Gate.decide(allowing(2), runs, List.of(), CLOCK).verdict()).isEqualTo(Verdict.VALID);
-        assertThat(Gate.decide(allowing(1), runs, List.of(), CLOCK)).satisfies(decision -> {
+        assertThat(Gate.decide(allowing(2), evidence(runs), List.of(), CLOCK).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(Gate.decide(allowing(1), evidence(runs), List.of(), CLOCK)).satisfies(decision -> {
             assertThat(decision.verdict()).isEqualTo(Verdict.UNKNOWN);
             assertThat(decision.findings().get(0).places()).containsExactly(new Finding.Place("b", "watch: its reason"), new Finding.Place("c", "It is torn."));
         });
@@ -213,12 +215,12 @@ class GateTest {
         assertThat(decide(allowing(9)).words()).isEqualTo("NOT ENOUGH EVIDENCE");
         assertThat(decide(allowing(9), unknown("a")).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(decide(allowing(9), GatedRuns.run("a", "smoke", "1", Verdict.VALID, List.of(), 1)).verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(Gate.decide(slower(Speed.P50, 20), runs(clean("a")), List.of(), CLOCK).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(Gate.decide(slower(Speed.P50, 20), evidence(runs(clean("a"))), List.of(), CLOCK).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
     void an_undecided_run_is_no_evidence() {
-        assertThat(decide(new Policy("", Map.of("smoke", 2), Map.of(), Map.of(), Map.of(), 1, Map.of(), null, null, List.of()), clean("a"), unknown("b")).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(decide(policy("", Map.of("smoke", 2), Map.of(), Map.of(), Map.of(), 1, Map.of(), null, null, List.of()), clean("a"), unknown("b")).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.minos.reports.gate;
 
 import static io.minos.reports.gate.GatedRuns.clean;
+import static io.minos.reports.gate.GatedRuns.evidence;
+import static io.minos.reports.gate.GatedRuns.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.internal.plan.PlanAccount;
@@ -40,7 +42,7 @@ class GatedPlansTest {
     }
 
     private static List<Finding> findings(String rule, RecordedRun... runs) {
-        return Gate.decide(new Policy("policy.yaml"), GatedRuns.runs(runs), List.of(), Clock.systemUTC()).findings()
+        return Gate.decide(policy("policy.yaml"), evidence(GatedRuns.runs(runs)), List.of(), Clock.systemUTC()).findings()
                 .stream().filter(finding -> finding.title().startsWith(rule)).toList();
     }
 

@@ -10,15 +10,18 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.LeaderChange;
 import io.minos.checker.verdict.Judgement.Recovery;
 import io.minos.checker.verdict.Judgement.Window;
+import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs as a gate is given them. */
 final class GatedRuns {
@@ -71,5 +74,23 @@ final class GatedRuns {
 
     static RecordedRuns runs(RecordedRun... runs) {
         return new RecordedRuns(List.of(runs), List.of(), 0);
+    }
+
+    /** Returns a policy that demands nothing of its own. */
+    static Policy policy(String name) {
+        return policy(name, Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of());
+    }
+
+    /** Returns a policy that counts runs of any age, and demands no coverage, hunt, proof or assertion. */
+    static Policy policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
+            Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
+            Policy.@Nullable Performance performance, Policy.@Nullable Bugs bugs, List<Policy.Waiver> waivers) {
+        return new Policy(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, waivers,
+                Policy.RunLimits.NONE, List.of(), HuntDemand.NONE, List.of(), true, List.of());
+    }
+
+    /** Returns the evidence of runs alone: without campaigns, and with every scenario known by its name. */
+    static Evidence evidence(RecordedRuns runs, RecordedRun... baseline) {
+        return new Evidence(runs, List.of(), List.of(baseline), Map.of());
     }
 }

@@ -1,5 +1,7 @@
 package io.minos.reports.gate;
 
+import static io.minos.reports.gate.GatedRuns.evidence;
+import static io.minos.reports.gate.GatedRuns.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Judgement;
@@ -36,9 +38,9 @@ class GatedServiceTest {
     }
 
     private static List<Finding> findings(String rule, RecordedRun run) {
-        var policy = new Policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(Measure.WRITES_AGAIN, Duration.ofSeconds(1)),
+        var policy = policy("", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(Measure.WRITES_AGAIN, Duration.ofSeconds(1)),
                 null, null, List.of());
-        return Gate.decide(policy, GatedRuns.runs(run), List.of(), Clock.systemUTC()).findings().stream()
+        return Gate.decide(policy, evidence(GatedRuns.runs(run)), List.of(), Clock.systemUTC()).findings().stream()
                 .filter(finding -> finding.title().startsWith(rule)).toList();
     }
 

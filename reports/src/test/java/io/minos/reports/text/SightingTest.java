@@ -28,13 +28,13 @@ class SightingTest {
     }
 
     @Test
-    void the_latest_fault_is_named_while_it_lasts_and_shortly_after() {
+    void the_latest_fault_is_named_with_the_role_of_its_target() {
         Judgement judgement = judgement(new FaultRecord("f1", "kill", List.of("n2"), Map.of(), 5 * SECOND, 8 * SECOND, true, List.of()),
                 new FaultRecord("f2", "latency", List.of("n1", "n3"), Map.of(), 30 * SECOND, null, true, List.of()));
-        assertThat(Sighting.fault(judgement, 4 * SECOND)).isEmpty();
-        assertThat(Sighting.fault(judgement, 9 * SECOND)).contains("4 s after n2, the leader, was killed");
-        assertThat(Sighting.fault(judgement, 25 * SECOND)).isEmpty();
-        assertThat(Sighting.fault(judgement, 99 * SECOND)).contains("69 s after n1, n3 were slowed by network latency");
+        assertThat(Sighting.faults(judgement, 9 * SECOND, 9 * SECOND))
+                .isEqualTo("This was 4 s after n2, the leader, was killed.");
+        assertThat(Sighting.faults(judgement, 99 * SECOND, 99 * SECOND))
+                .isEqualTo("This was 69 s after n1, n3 were slowed by network latency.");
     }
 
     @Test

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.reports.gate.Amount;
+import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Speed;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,9 +29,13 @@ class PolicyFileTest {
     @TempDir
     private Path directory;
 
+    private static Policy parse(String yaml) {
+        return PolicyFile.parse("p.yaml", yaml, check -> false);
+    }
+
     @Test
     void everything_can_be_said() {
-        Policy policy = PolicyFile.parse("p.yaml", """
+        Policy policy = parse("""
                 scenarios: {default: 5, smoke: 1}
                 targets: [etcd 3.5.36]
                 checks: {watch: 3}
@@ -49,19 +55,21 @@ class PolicyFileTest {
                 Map.of(Amount.OPERATIONS, 10_000L, Amount.FAULTS, 20L, Amount.LEADER_CHANGES, 5L), 1,
                 Map.of(Measure.WITHOUT_SUCCESS, Duration.ofSeconds(10), Measure.NEW_LEADER, Duration.ofMillis(1500)),
                 new Policy.Performance(".", Map.of(Speed.P50, 20.0, Speed.THROUGHPUT, 12.5)), new Policy.Bugs(20, 0.9),
-                List.of(new Policy.Waiver(Fingerprint.of("watch/watch/back-in-time"), "etcd issue 1", "ana", LocalDate.of(2026, 12, 31)),
-                        new Policy.Waiver(Fingerprint.of("node-logs/none/panic"), "r", "ana", LocalDate.of(2026, 12, 31), "bad index"))));
+                List.of(new Policy.Waiver(Fingerprint.of("watch/watch/back-in-time"), "etcd issue 1", "ana", LocalDate.of(2026, 12, 31), ""),
+                        new Policy.Waiver(Fingerprint.of("node-logs/none/panic"), "r", "ana", LocalDate.of(2026, 12, 31), "bad index")),
+                Policy.RunLimits.NONE, List.of(), HuntDemand.NONE, List.of(), true, List.of()));
     }
 
     @Test
     void the_checks_that_follow_all_others_can_be_demanded() {
-        assertThat(PolicyFile.parse("p.yaml", "checks: [certificate, segments, sweep]").checks())
+        assertThat(parse("checks: [certificate, segments, sweep]").checks())
                 .containsOnlyKeys("certificate", "segments", "sweep");
     }
 
     @Test
     void nothing_needs_to_be_said() {
-        assertThat(PolicyFile.parse("p.yaml", "{}")).isEqualTo(new Policy("p.yaml"));
+        assertThat(parse("{}")).isEqualTo(new Policy("p.yaml", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(),
+                null, null, List.of(), Policy.RunLimits.NONE, List.of(), HuntDemand.NONE, List.of(), true, List.of()));
     }
 
     @ParameterizedTest
@@ -70,12 +78,12 @@ class PolicyFileTest {
         Path file = directory.resolve("p.yaml");
         Files.write(file, ((charset.equals("UTF-16") ? "" : "\uFEFF") + "Scenarios: [smoke]\r\nLEADERCHANGES: 3\r\n").getBytes(Charset.forName(charset)));
 
-        assertThat(PolicyFile.read(file)).satisfies(policy -> {
+        assertThat(parse(ScenarioFile.text(file))).satisfies(policy -> {
             assertThat(policy.scenarios()).containsExactly(Map.entry("smoke", 1));
             assertThat(policy.least()).containsExactly(Map.entry(Amount.LEADER_CHANGES, 3L));
         });
         Files.write(file, "{}".getBytes(StandardCharsets.US_ASCII));
-        assertThat(PolicyFile.read(file).scenarios()).isEmpty();
+        assertThat(parse(ScenarioFile.text(file)).scenarios()).isEmpty();
     }
 
     @ParameterizedTest
@@ -107,12 +115,12 @@ class PolicyFileTest {
             waivers: [{fingerprint: set/a/b, reason: x, owner: y, until: 2026-12-31, matching: }] ~ line 2, column 74: waivers[0].matching is missing ~ missing
             """, quoteCharacter = '`')
     void a_mistake_is_one_line_with_its_place(String yaml, String begins, String ends) {
-        assertThatThrownBy(() -> PolicyFile.parse("p.yaml", "# a policy\n" + yaml)).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> parse("# a policy\n" + yaml)).isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("p.yaml " + begins).hasMessageEndingWith(ends).message().doesNotContain("\n");
     }
 
     @Test
     void a_demand_without_a_value_is_refused() {
-        assertThatThrownBy(() -> PolicyFile.parse("p.yaml", "faults: 3\noperations:\n")).hasMessageStartingWith("p.yaml line 2, column 1: operations has no value");
+        assertThatThrownBy(() -> parse("faults: 3\noperations:\n")).hasMessageStartingWith("p.yaml line 2, column 1: operations has no value");
     }
 }
