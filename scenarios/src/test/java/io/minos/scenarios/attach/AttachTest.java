@@ -283,7 +283,7 @@ class AttachTest {
     }
 
     private static boolean requireUsers(String url, String cacert) {
-        try (var trusting = HttpTransport.start("trusting", Access.tls(cacert, "", ""), () -> "")) {
+        try (var trusting = HttpTransport.start("trusting", Access.tls(cacert, "", "", true), () -> "")) {
             var client = new EtcdClient(trusting, url, Duration.ofSeconds(5));
             return client.put("ready", "") instanceof Outcome.Ok
                     && done(client, "user/add", AuthUserAddRequest.newBuilder().setName("root").setPassword("hush").build())

@@ -17,6 +17,7 @@ import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.runner.DrivenRun;
+import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.NodePlace;
@@ -137,7 +138,8 @@ public final class ResourceLevelsTest {
         var spec = new ClusterSpec(new RunEnvironment() {}.program(scenario.cluster().target()), scenario.cluster(),
                 directory.resolve("run/nodes"), Optional.empty(), new SplittableRandom(1), Set.of(), false);
         try (var nodes = new ManagedCluster(spec);
-                var run = new DrivenRun(directory.resolve("run"), nodes, JsonNodeFactory.instance.objectNode())) {
+                var run = new DrivenRun(directory.resolve("run"), nodes, JsonNodeFactory.instance.objectNode(),
+                        new Progress())) {
             send(nodes, CALLS / 10);
             Level before = Level.now();
 

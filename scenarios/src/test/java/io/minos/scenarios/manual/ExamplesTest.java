@@ -45,7 +45,8 @@ class ExamplesTest {
         Map<String, Integer> planned = SuiteFile.read(EXAMPLES.resolve("suite.yaml")).runs().stream()
                 .collect(Collectors.toMap(run -> run.scenario().name(), run -> 1, Integer::sum));
 
-        assertThat(PolicyFile.read(EXAMPLES.resolve("policy.yaml")).scenarios()).isEqualTo(planned);
+        String policy = ScenarioFile.text(EXAMPLES.resolve("policy.yaml"));
+        assertThat(PolicyFile.parse("policy.yaml", policy, check -> false).scenarios()).isEqualTo(planned);
     }
 
     @ParameterizedTest

@@ -86,7 +86,7 @@ class ReadmeTest {
 
     @Test
     void the_example_of_a_policy_is_one() {
-        assertThat(PolicyFile.parse("policy.md", yaml("reference/policy.md")).waivers()).isNotEmpty();
+        assertThat(PolicyFile.parse("policy.md", yaml("reference/policy.md"), check -> false).waivers()).isNotEmpty();
     }
 
     private static String yaml(String page) {

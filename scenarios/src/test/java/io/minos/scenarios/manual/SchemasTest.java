@@ -87,7 +87,7 @@ class SchemasTest {
             case SCENARIO -> ScenarioValidator.checked(ScenarioFile.read(file), file.toString());
             case SUITE -> SuiteFile.read(file);
             case PROFILE -> ProgramProfile.of(Optional.of(file.toUri().toURL()));
-            case POLICY -> PolicyFile.read(file);
+            case POLICY -> PolicyFile.parse(file.toString(), ScenarioFile.text(file), check -> false);
             case BASELINE -> BaselineFile.read(file);
         }
     }

@@ -110,7 +110,7 @@ class CampaignCommandTest {
     }
 
     private int campaign(Shard shard, String name) {
-        return CampaignRuns.perform(suite, shard, directory.resolve(name), Optional.empty(), baseline, this::fake,
+        return CampaignRuns.perform(suite, shard, directory.resolve(name), Optional.empty(), baseline, this::fake, 1,
                 new PrintWriter(out, true));
     }
 
@@ -231,7 +231,7 @@ class CampaignCommandTest {
     @Test
     void what_does_not_fit_into_the_time_is_missing() {
         assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"),
-                Optional.of(Duration.ofSeconds(30)), baseline, this::fake, new PrintWriter(out, true))).isEqualTo(2);
+                Optional.of(Duration.ofSeconds(30)), baseline, this::fake, 1, new PrintWriter(out, true))).isEqualTo(2);
         assertThat(performed).isEmpty();
         assertThat(out.toString()).contains("MISSING: 8 runs: 8 missing");
     }

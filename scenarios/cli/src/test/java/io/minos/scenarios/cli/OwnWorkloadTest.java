@@ -115,7 +115,7 @@ class OwnWorkloadTest {
     }
 
     private static List<List<WorkloadDefinition>> drawn() {
-        var draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of());
+        var draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of(), List.of());
         return LongStream.rangeClosed(1, 8).mapToObj(seed -> draw.draw(seed).scenario().workloads()).toList();
     }
 

@@ -28,13 +28,9 @@ public record Access(SSLContext tls, String user, String password) {
      *
      * @param cacert whom to trust; without it, whom Java trusts
      * @param cert the client's own, with its {@code key}
+     * @param verifies false: whoever answers is taken for the member
      * @throws ScenarioException one of them is none; one line
      */
-    public static SSLContext tls(String cacert, String cert, String key) {
-        return tls(cacert, cert, key, true);
-    }
-
-    /** @param verifies false: whoever answers is taken for the member */
     public static SSLContext tls(String cacert, String cert, String key, boolean verifies) {
         if (cert.isEmpty() != key.isEmpty()) {
             throw new ScenarioException("--cert and --key belong together");

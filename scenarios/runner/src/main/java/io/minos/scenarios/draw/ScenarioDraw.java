@@ -103,17 +103,10 @@ public final class ScenarioDraw {
     /**
      * @param subject names the store; its {@code cluster}, {@code promises}, {@code limits} and {@code avoidKnownBugs}
      *     are kept, and so are the rate and the clients of a Maelstrom program
+     * @param nodeCounts the numbers of nodes that the subject's file allows, in ascending order; empty if there is no
+     *     file. With a file, the draw also takes its workloads and faults.
      * @param otherVersions targets to which some nodes are upgraded
      * @throws ScenarioException if the store cannot be started here, or cannot be mixed with the other versions
-     */
-    public static ScenarioDraw of(Scenario subject, List<String> otherVersions) {
-        return of(subject, List.of(), otherVersions);
-    }
-
-    /**
-     * Returns a draw that also takes the workloads and faults of a scenario file.
-     *
-     * @param nodeCounts the numbers of nodes that the file allows, in ascending order; empty if there is no file
      */
     public static ScenarioDraw of(Scenario subject, List<Integer> nodeCounts, List<String> otherVersions) {
         Subject store = Subject.of(subject, nodeCounts);

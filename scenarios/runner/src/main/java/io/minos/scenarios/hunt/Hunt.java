@@ -281,12 +281,11 @@ public final class Hunt implements AutoCloseable {
         return new DrawnScenario(Files.readString(file), ScenarioFile.read(file), profile);
     }
 
-    /** Hunts until a limit is reached. Returns the closing lines and the exit code. */
-    public HuntResult perform() throws IOException, InterruptedException {
-        return perform(1);
-    }
-
-    /** Does the same with this many clusters at once. If they are several, those that are stuck do not count. */
+    /**
+     * Hunts until a limit is reached. Returns the closing lines and the exit code.
+     *
+     * @param jobs how many clusters run at once; if they are several, those that are stuck do not count
+     */
     public HuntResult perform(int jobs) throws IOException, InterruptedException {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be positive: " + jobs);

@@ -31,24 +31,6 @@ public record HuntSubject(String title, String target, String sha256, Map<String
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
     }
 
-    /** Creates a subject without conditions, whose seeds run in the order of their themes. */
-    public HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
-            List<UnsupportedFeature> impossible, String set, Map<String, String> machineLacks) {
-        this(title, target, sha256, digests, possible, impossible, set, machineLacks, List.of());
-    }
-
-    /** Creates a subject on a machine that lacks nothing. */
-    public HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
-            List<UnsupportedFeature> impossible, String set) {
-        this(title, target, sha256, digests, possible, impossible, set, Map.of());
-    }
-
-    /** Creates a subject whose parameters have their defaults. */
-    public HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
-            List<UnsupportedFeature> impossible) {
-        this(title, target, sha256, digests, possible, impossible, "");
-    }
-
     boolean isSameAs(HuntSubject other) {
         return sha256.equals(other.sha256) && differences(other).isEmpty();
     }

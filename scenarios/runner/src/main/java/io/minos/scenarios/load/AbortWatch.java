@@ -1,8 +1,6 @@
 package io.minos.scenarios.load;
 
-import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.checker.internal.format.Quantities;
-import io.minos.client.Outcome;
 import io.minos.scenarios.scenario.Abort;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,10 +24,6 @@ public final class AbortWatch {
         this.condition = condition;
         lastSuccess = new Look(nowNanos, 0, 0);
         before = lastSuccess;
-    }
-
-    public static boolean isError(Outcome<?> outcome) {
-        return outcome.problem().filter(problem -> !ServiceErrors.isCausedByRequest(problem.name())).isPresent();
     }
 
     /**

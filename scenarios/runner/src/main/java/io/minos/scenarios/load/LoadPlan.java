@@ -3,7 +3,6 @@ package io.minos.scenarios.load;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.internal.etcd.ApiErrors;
@@ -106,16 +105,6 @@ public final class LoadPlan<C> {
             reading = List.copyOf(reading);
             roaming = List.copyOf(roaming);
         }
-    }
-
-    /** For a store that answers everything. */
-    public LoadPlan(Scenario scenario, Clients<C> clients, RandomGenerator random, long nowNanos) {
-        this(scenario, clients, operation -> true, random, nowNanos);
-    }
-
-    /** For a store that supports every kind of operation but those that only etcd has, if not every request. */
-    public LoadPlan(Scenario scenario, Clients<C> clients, Predicate<Operation> answers, RandomGenerator random, long nowNanos) {
-        this(scenario, clients, f -> !F.ONLY_ETCD.contains(f), answers, random, nowNanos);
     }
 
     /**

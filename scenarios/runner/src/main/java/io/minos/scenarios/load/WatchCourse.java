@@ -29,12 +29,10 @@ public final class WatchCourse {
     private long seen;
     private long compacted;
 
-    /** @param node where it begins */
-    public WatchCourse(String prefix, int node, boolean old) {
-        this(prefix, node, old, new WatchWorkload());
-    }
-
-    /** @param workload that it is one of */
+    /**
+     * @param node where it begins
+     * @param workload that it is one of
+     */
     public WatchCourse(String prefix, int node, boolean old, WatchWorkload workload) {
         this(List.of(prefix), node, old, workload);
     }

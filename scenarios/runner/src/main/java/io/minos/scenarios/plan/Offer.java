@@ -6,7 +6,6 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What a store, a place or a machine allows. Offers are stacked with {@link #and}; by default one allows all. */
@@ -114,16 +113,6 @@ public interface Offer {
             @Override
             public boolean runsWithoutFaults() {
                 return first.runsWithoutFaults() || other.runsWithoutFaults();
-            }
-        };
-    }
-
-    /** Returns the offer of a cluster of which only the operations are known. */
-    static Offer ofOperations(Predicate<String> supported) {
-        return new Offer() {
-            @Override
-            public boolean supports(String operation) {
-                return supported.test(operation);
             }
         };
     }

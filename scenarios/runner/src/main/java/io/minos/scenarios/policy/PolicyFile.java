@@ -6,24 +6,17 @@ import io.minos.reports.gate.Policy;
 import io.minos.scenarios.policy.internal.PolicyForm;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import java.nio.file.Path;
 import java.util.function.Predicate;
 
 /** Reads policies, as strictly as scenarios are read. */
 public final class PolicyFile {
     private PolicyFile() {}
 
-    /** @throws ScenarioException one line with the place, if it is no policy */
-    public static Policy read(Path file) {
-        return parse(file.toString(), ScenarioFile.text(file));
-    }
-
-    /** @param file how complaints and reports name it */
-    public static Policy parse(String file, String yaml) {
-        return parse(file, yaml, check -> false);
-    }
-
-    /** @param hasRun whether a run has a check that is not built in, so that every drafted policy can be read */
+    /**
+     * @param file how complaints and reports name it
+     * @param hasRun whether a run has a check that is not built in, so that every drafted policy can be read
+     * @throws ScenarioException one line with the place, if it is no policy
+     */
     public static Policy parse(String file, String yaml, Predicate<String> hasRun) {
         return ScenarioFile.read(file, yaml,
                 Section.of("policy").include(PolicyForm.SECTION).map(top -> PolicyForm.read(top, hasRun)));

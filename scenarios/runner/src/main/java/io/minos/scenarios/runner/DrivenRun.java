@@ -34,12 +34,8 @@ public final class DrivenRun implements Closeable {
      * @param directory the run's own; made if missing
      * @param system not started yet; closed with this, or by the caller if this fails
      * @param facts for the history's first line
+     * @param progress may ask for a hold
      */
-    public DrivenRun(Path directory, SystemUnderTest system, ObjectNode facts) throws IOException {
-        this(directory, system, facts, new Progress());
-    }
-
-    /** Does the same for a run whose progress may ask for a hold. */
     public DrivenRun(Path directory, SystemUnderTest system, ObjectNode facts, Progress progress) throws IOException {
         this.system = system;
         run = new RunContext(directory, system, facts, progress);

@@ -4,13 +4,11 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
-import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
-import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.RunEvent;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
@@ -39,16 +37,11 @@ public final class Run {
     private RunClock clock = RunClock.SYSTEM;
 
     /**
-     * Runs the scenario's own workloads.
+     * Runs what the plan has left of the scenario, and records what it has skipped.
      *
      * @param system not started yet; closed by the caller
      * @param faults makes what injects the scenario's faults, once there is a history to record them in
      */
-    public Run(Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
-        this(Plan.of(options.scenario(), Offer.ofOperations(system::answers)), options, system, faults, progress);
-    }
-
-    /** Runs what the plan has left of the scenario, and records what it has skipped. */
     public Run(Plan plan, Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults,
             Progress progress) {
         this(plan, options, system, CommandLoad.of(plan.scenario(), system, options.directory()), faults, progress);
@@ -147,10 +140,5 @@ public final class Run {
     /** Judges a history that has been read, and writes nothing. */
     public static Judgement judge(Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
         return JudgePhase.judge(directory, history, logs, judge);
-    }
-
-    /** Judges a history in memory as a run's, without the nodes' logs. */
-    public static Judgement judge(History history, Judge judge) {
-        return judge.judgeRun(history, CheckContext.NONE);
     }
 }

@@ -219,11 +219,6 @@ public final class ScenarioFile {
         return open(file.toString(), text(file), Map.of()).at(ScenarioForm.CLUSTER).node().toString();
     }
 
-    /** The store that a scenario file describes by commands. */
-    public static Programs programs(Path file) {
-        return programs(new ConfiguredFile(file.toString(), Map.of()));
-    }
-
     /** Returns the store that a scenario file describes with these values of its parameters. */
     public static Programs programs(ConfiguredFile source) {
         return readTarget(source, top -> ClusterSection.programs(top, source.path()));

@@ -22,7 +22,7 @@ class DialersTest {
         node.start();
         var address = new NodeAddress("n1", List.of(node.getAddress()), node.getAddress());
         try (Fabric fabric = Fabric.embedded(List.of(address), new Dialers(Map::of), new SplittableRandom(1))) {
-            InetSocketAddress gate = fabric.advertisedPeer("n1");
+            InetSocketAddress gate = fabric.advertisedPeers("n1").getFirst();
             String child = "(exec 3<>/dev/tcp/$0/$1; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; head -n 1 <&3); true";
 
             assertThat(Question.run(List.of("bash", "-c", child, gate.getAddress().getHostAddress(),

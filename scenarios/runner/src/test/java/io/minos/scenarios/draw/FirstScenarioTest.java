@@ -22,7 +22,7 @@ class FirstScenarioTest {
     void the_first_run_has_real_faults_and_a_storm_and_is_an_ordinary_file(String target) throws Exception {
         Scenario subject = ScenarioFile.parse("subject.yaml",
                 "name: subject\nworkloads: [{kind: register}]\ncluster: {target: " + target + "}");
-        ScenarioDraw draw = ScenarioDraw.of(subject, List.of());
+        ScenarioDraw draw = ScenarioDraw.of(subject, List.of(), List.of());
 
         Scenario first = draw.first(List.of(), true);
 

@@ -27,7 +27,7 @@ final class IoPointDrawTest {
     private static List<Scenario> scenarios(String subject, IoPoints learned, int seeds) {
         assumeTrue(FaultKind.IO_POINT.missing().isEmpty(), "skipped: this machine cannot trace processes");
         ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("subject.yaml",
-                "name: subject\nworkloads: [{kind: register}]\n" + subject), List.of()).with(learned);
+                "name: subject\nworkloads: [{kind: register}]\n" + subject), List.of(), List.of()).with(learned);
         return ScenarioDrawTest.drawn(draw, seeds);
     }
 

@@ -60,8 +60,12 @@ class ScenarioDrawTest {
         return ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n" + rest);
     }
 
+    private static ScenarioDraw drawOf(String rest) {
+        return ScenarioDraw.of(subject(rest), List.of(), List.of());
+    }
+
     private static List<Scenario> drawn(String rest) {
-        return DRAWN.computeIfAbsent(rest, absent -> drawn(ScenarioDraw.of(subject(rest), List.of()), SEEDS));
+        return DRAWN.computeIfAbsent(rest, absent -> drawn(drawOf(rest), SEEDS));
     }
 
     private static List<Scenario> drawn(ScenarioDraw draw) {
@@ -76,7 +80,7 @@ class ScenarioDrawTest {
 
     @Test
     void two_of_three_seeds_are_storms_with_quick_settings_and_only_covered_faults() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}\npromises: {except: [pause]}"), List.of());
+        ScenarioDraw draw = drawOf("cluster: {target: etcd}\npromises: {except: [pause]}");
 
         assertThat(LongStream.rangeClosed(100, 159).mapToObj(seed -> draw.draw(seed).scenario()))
                 .filteredOn(Scenario::hasStorm).hasSize(40).allSatisfy(storm -> {
@@ -89,7 +93,7 @@ class ScenarioDrawTest {
     @Test
     void every_seed_draws_a_file_that_reads_back_and_that_the_plan_takes_whole() throws Exception {
         for (String target : List.of("reference", "etcd", "redis", "zookeeper")) {
-            ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: " + target + "}"), List.of());
+            ScenarioDraw draw = drawOf("cluster: {target: " + target + "}");
             Offer offer = Subject.of(subject("cluster: {target: " + target + "}"), List.of()).offer();
             for (long seed = 1; seed <= FEW_SEEDS; seed++) {
                 DrawnScenario drawn = draw.draw(seed);
@@ -104,7 +108,7 @@ class ScenarioDrawTest {
 
     @Test
     void the_seeds_plan_every_pair_of_conditions_that_the_guarantees_cover() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        ScenarioDraw draw = drawOf("cluster: {target: etcd}");
         List<Condition> conditions = draw.conditions();
         Set<String> planned = new TreeSet<>();
         LongStream.rangeClosed(1, 450).forEach(seed -> planned.addAll(PlannedPairs.of(draw.draw(seed).scenario(), conditions)));
@@ -120,7 +124,7 @@ class ScenarioDrawTest {
 
     @Test
     void about_half_of_the_storms_and_sweeps_are_aged() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        ScenarioDraw draw = drawOf("cluster: {target: etcd}");
         List<Scenario> sweeps = drawn("cluster: {target: etcd}").stream().filter(run -> !run.sweep().isZero()).toList();
 
         assertThat(LongStream.rangeClosed(100, 159).mapToObj(seed -> draw.draw(seed).scenario()))
@@ -132,7 +136,7 @@ class ScenarioDrawTest {
     void the_workloads_of_a_stores_default_scenario_are_drawn_often_where_a_check_applies() {
         assumeTrue(Files.isExecutable(Path.of("/usr/sbin/mariadbd")), "mariadbd is not installed");
         Scenario subject = subject("cluster: {target: mariadb}");
-        ScenarioDraw draw = ScenarioDraw.of(subject, List.of());
+        ScenarioDraw draw = ScenarioDraw.of(subject, List.of(), List.of());
         Offer offer = Subject.of(subject, List.of()).offer();
         List<Scenario> runs = LongStream.rangeClosed(1, 64).mapToObj(seed -> draw.draw(seed).scenario()).toList();
 
@@ -166,14 +170,14 @@ class ScenarioDrawTest {
 
     @Test
     void a_seed_draws_the_same_again_and_its_neighbour_something_else() {
-        ScenarioDraw draw = ScenarioDraw.of(subject(""), List.of());
-        assertThat(ScenarioDraw.of(subject(""), List.of()).draw(7)).isEqualTo(draw.draw(7));
+        ScenarioDraw draw = drawOf("");
+        assertThat(drawOf("").draw(7)).isEqualTo(draw.draw(7));
         assertThat(draw.draw(8).scenario().allFaults()).isNotEqualTo(draw.draw(7).scenario().allFaults());
     }
 
     @Test
     void the_seeds_reach_exactly_the_features_that_are_called_possible() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        ScenarioDraw draw = drawOf("cluster: {target: etcd}");
         Set<Feature> reached = new TreeSet<>();
         drawn("cluster: {target: etcd}").forEach(scenario -> reached.addAll(Feature.of(scenario)));
         LongStream.rangeClosed(1, 51)
@@ -211,7 +215,7 @@ class ScenarioDrawTest {
     void damage_stays_only_where_the_store_promises_to_detect_it() {
         Scenario subject = subject("cluster: {target: etcd}\npromises: {detects: {wipe: [\"*.tmp\"]}}");
 
-        assertThat(drawn(ScenarioDraw.of(subject, List.of())).stream().flatMap(scenario -> scenario.allFaults().stream())
+        assertThat(drawn(ScenarioDraw.of(subject, List.of(), List.of())).stream().flatMap(scenario -> scenario.allFaults().stream())
                 .filter(FaultSpec::needsDetection).map(fault -> fault.kind().text() + " " + fault.parameters().get("files"))
                 .distinct()).containsExactlyInAnyOrder("bit-flip member/wal/*.wal", "bit-flip member/snap/*.snap", "wipe *.tmp");
         assertThat(ScenarioFile.parse("again", ScenarioText.full(subject))).isEqualTo(subject);
@@ -230,7 +234,7 @@ class ScenarioDrawTest {
 
     @Test
     void faults_that_the_promises_do_not_cover_are_not_drawn() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("promises: {except: [kill, pause]}"), List.of());
+        ScenarioDraw draw = drawOf("promises: {except: [kill, pause]}");
         assertThat(drawn(draw)).flatMap(Scenario::faultKinds).contains(FaultKind.PARTITION)
                 .doesNotContain(FaultKind.KILL, FaultKind.PAUSE);
         assertThat(draw.impossible()).containsEntry(Feature.of(FaultKind.KILL), "is not covered by the store's guarantees");
@@ -284,7 +288,7 @@ class ScenarioDrawTest {
     @Test
     void the_reference_node_and_etcd_get_the_same_profiles_in_the_proportions_of_their_weights() {
         List<List<String>> profiles = Stream.of("", "cluster: {target: etcd}")
-                .map(rest -> ScenarioDraw.of(subject(rest), List.of()))
+                .map(ScenarioDrawTest::drawOf)
                 .map(draw -> LongStream.rangeClosed(1, 17).mapToObj(run -> draw.draw(3 * run))
                         .map(run -> run.profile().orElseThrow()).toList()).toList();
 
@@ -357,7 +361,7 @@ class ScenarioDrawTest {
 
     @Test
     void a_slow_machine_gets_the_same_workloads_at_a_lower_rate_and_with_longer_timeouts() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        ScenarioDraw draw = drawOf("cluster: {target: etcd}");
         for (long seed = 1; seed <= 78; seed++) {
             Scenario idle = draw.draw(seed).scenario();
             Scenario busy = draw.draw(seed, 4).scenario();
@@ -419,23 +423,23 @@ class ScenarioDrawTest {
 
     @Test
     void redis_is_held_only_to_what_it_documents() {
-        Scenario drawn = ScenarioDraw.of(subject("cluster: {target: redis}"), List.of()).draw(1).scenario();
+        Scenario drawn = drawOf("cluster: {target: redis}").draw(1).scenario();
         assertThat(drawn.promises().durable()).isFalse();
         assertThat(drawn.promises().hasLinearizableReads()).isFalse();
-        assertThat(ScenarioDraw.of(subject("cluster: {target: redis}"), List.of()).impossible())
+        assertThat(drawOf("cluster: {target: redis}").impossible())
                 .containsKey(new Feature(Feature.FAULT, "bit-flip"));
     }
 
     @Test
     void a_flag_of_the_subject_is_kept_and_its_partner_is_not_drawn() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {flags: {heartbeat-interval: 200}}"), List.of());
+        ScenarioDraw draw = drawOf("cluster: {flags: {heartbeat-interval: 200}}");
         assertThat(drawn(draw)).allSatisfy(scenario -> assertThat(scenario.cluster().flags())
                 .containsEntry("heartbeat-interval", "200").doesNotContainKey("election-timeout"));
     }
 
     @Test
     void other_versions_are_mixed_into_about_a_third_of_the_runs_and_never_into_all_nodes_of_a_cluster() {
-        List<Scenario> mixed = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of("etcd:/usr/bin/etcd")))
+        List<Scenario> mixed = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of(), List.of("etcd:/usr/bin/etcd")))
                 .stream().filter(scenario -> scenario.faultKinds().contains(FaultKind.UPGRADE)).toList();
         assertThat(mixed).hasSizeBetween(FEW_SEEDS / 4, FEW_SEEDS / 2);
         assertThat(mixed).filteredOn(scenario -> scenario.cluster().nodes() > 1)
@@ -447,12 +451,12 @@ class ScenarioDrawTest {
         assertThat(MixedVersions.mayFollow("3.5.36", "3.6.1")).isTrue();
         assertThat(MixedVersions.mayFollow("3.6.1", "3.5.36")).isFalse();
         assertThat(MixedVersions.mayFollow("3.5.36", "3.7.0")).isFalse();
-        assertThatThrownBy(() -> ScenarioDraw.of(subject(""), List.of("etcd"))).hasMessageContaining("one store");
+        assertThatThrownBy(() -> ScenarioDraw.of(subject(""), List.of(), List.of("etcd"))).hasMessageContaining("one store");
     }
 
     @Test
     void a_single_node_is_not_judged_by_its_replicas() {
-        ScenarioDraw draw = ScenarioDraw.of(subject("promises: {replicas: {reads: eventual}}"), List.of());
+        ScenarioDraw draw = drawOf("promises: {replicas: {reads: eventual}}");
 
         assertThat(LongStream.rangeClosed(1, 52).mapToObj(seed -> draw.draw(seed).scenario()))
                 .extracting(run -> run.cluster().nodes() + " " + run.promises().replicas().isPresent())

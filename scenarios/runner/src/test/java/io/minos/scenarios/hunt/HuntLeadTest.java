@@ -25,7 +25,7 @@ class HuntLeadTest extends HuntFixture {
         console.clear();
         try (Hunt hunt = open(limits)) {
             hunt.offer("minos hunt --out hunt", "");
-            console.addAll(hunt.perform().lines());
+            console.addAll(hunt.perform(1).lines());
         }
     }
 
@@ -64,7 +64,7 @@ class HuntLeadTest extends HuntFixture {
         try (Hunt hunt = open(limits)) {
             hunt.offer("minos hunt --out hunt", "");
             hunt.beBrief(author -> author.accept(brief));
-            hunt.perform();
+            hunt.perform(1);
         }
         return brief.lines();
     }

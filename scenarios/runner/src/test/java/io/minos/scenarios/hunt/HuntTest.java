@@ -407,7 +407,7 @@ class HuntTest extends HuntFixture {
             }
         });
         try (Hunt hunt = open(runs(3))) {
-            var result = new FutureTask<>(hunt::perform);
+            var result = new FutureTask<>(() -> hunt.perform(1));
             new Thread(result).start();
             begun.await();
             hunt.stop();
@@ -550,7 +550,7 @@ class HuntTest extends HuntFixture {
         assertThat(Hunt.makeRoom(out, subject(), aside)).isEmpty();
         try (Hunt hunt = open(minutes(1, 0))) {
             hunt.extend();
-            hunt.perform();
+            hunt.perform(1);
             build = "other";
             assertThatThrownBy(() -> Hunt.makeRoom(out, subject(), aside)).hasMessageContaining("is running");
         }
@@ -566,7 +566,8 @@ class HuntTest extends HuntFixture {
     @Test
     void a_part_outside_the_identity_tells_two_hunts_apart_only_if_both_have_recorded_it() {
         List<HuntSubject> hunts = List.of(Map.of("variables", "1"), Map.of("variables", "2"), Map.<String, String>of())
-                .stream().map(parts -> new HuntSubject("kv", "kv", "same", parts, List.of(), List.of())).toList();
+                .stream().map(parts -> new HuntSubject("kv", "kv", "same", parts, List.of(), List.of(), "", Map.of(), List.of()))
+                .toList();
 
         assertThat(hunts).map(hunts.get(0)::isSameAs).containsExactly(true, false, true);
     }

@@ -2,8 +2,7 @@ package io.minos.scenarios.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.client.CallError;
-import io.minos.client.Outcome;
+import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
 import java.util.Optional;
@@ -67,8 +66,8 @@ class AbortWatchTest {
 
     @Test
     void a_refusal_that_only_a_store_at_work_gives_is_no_error() {
-        assertThat(AbortWatch.isError(Outcome.of(new CallError("compacted", true, "")))).isFalse();
-        assertThat(AbortWatch.isError(Outcome.of(new CallError("connection-refused", true, "")))).isTrue();
-        assertThat(AbortWatch.isError(Outcome.of(new CallError("timeout", false, "")))).isTrue();
+        assertThat(ServiceErrors.isCausedByRequest("compacted")).isTrue();
+        assertThat(ServiceErrors.isCausedByRequest("connection-refused")).isFalse();
+        assertThat(ServiceErrors.isCausedByRequest("timeout")).isFalse();
     }
 }

@@ -107,7 +107,7 @@ class LeaseAndLockLoadTest {
                     Duration.ofSeconds(3), Duration.ZERO);
             List<Integer> clients = List.of(0, 1, 2, 3, 4, 5);
             clients.forEach(client -> processes.add(numbers++));
-            plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, List.of(), List.of()), random.split(), 0);
+            plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(clients, List.of(), List.of()), random.split());
         }
 
         List<Event> play() {

@@ -33,13 +33,13 @@ class LoadPlanTest {
     private static LoadPlan<String> plan(List<String> clients, List<String> readers, Duration compactEvery, WorkloadDefinition... workloads) {
         Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(workloads), List.of(), Duration.ofSeconds(10), 100,
                 Math.max(1, clients.size()), Duration.ofSeconds(1), compactEvery);
-        return new LoadPlan<>(scenario, new LoadPlan.Clients<>(clients, readers, List.of()), new SplittableRandom(1), 0);
+        return LoadPlans.of(scenario, new LoadPlan.Clients<>(clients, readers, List.of()), new SplittableRandom(1));
     }
 
     private static LoadPlan<String> planFor(Predicate<Operation> answers) {
         Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS), List.of(), Duration.ofSeconds(10), 100,
                 1, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        return new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of()), answers, new SplittableRandom(1), 0);
+        return LoadPlans.of(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of()), answers, new SplittableRandom(1));
     }
 
     private static final WorkloadDefinition REGISTERS = new RegisterWorkload(1, 3, 50, 0, 0);
@@ -64,7 +64,7 @@ class LoadPlanTest {
     void at_rate_max_a_client_gets_its_next_operation_as_soon_as_the_last_has_ended() {
         Scenario scenario = ScenarioFile.parse("f.yaml", "name: fast\nworkloads: [{kind: register}]\nrate: max\n");
         var clients = new LoadPlan.Clients<>(List.of("a", "b"), List.of(), List.of());
-        var plan = new LoadPlan<>(scenario, clients, new SplittableRandom(1), 0);
+        var plan = LoadPlans.of(scenario, clients, new SplittableRandom(1));
 
         assertThat(plan.next(0)).isPresent();
         for (int i = 0; i < 1_000; i++) {
@@ -167,7 +167,7 @@ class LoadPlanTest {
     void sessions_write_read_elsewhere_and_read_the_past_about_the_last_compaction() {
         Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(2, 10)), List.of(), Duration.ofSeconds(10), 1,
                 1, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        LoadPlan<String> plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of("s", "t")), new SplittableRandom(1), 0);
+        LoadPlan<String> plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of("s", "t")), new SplittableRandom(1));
         List<Operation> operations = play(plan, 10 * SECOND, 1_000);
         List<Operation> sessions = operations.stream().filter(operation -> operation.toString().contains("c/")).toList();
         assertThat(sessions).map(Operation::asked).hasSizeBetween(190, 210).hasAtLeastOneElementOfType(Action.Write.class).hasAtLeastOneElementOfType(Action.Delete.class);
@@ -180,7 +180,7 @@ class LoadPlanTest {
     void a_session_rests_after_an_error() {
         Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(1, 100)), List.of(), Duration.ofSeconds(10), 1,
                 1, Duration.ofSeconds(1), Duration.ZERO);
-        LoadPlan<String> plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of(), List.of(), List.of("s")), new SplittableRandom(1), 0);
+        LoadPlan<String> plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(List.of(), List.of(), List.of("s")), new SplittableRandom(1));
         LoadPlan.Order<String> order = plan.next(0).orElseThrow();
         plan.ended("s", order.operation(), Outcome.of(new CallError("timeout", false, "")), 0);
         assertThat(plan.next(399 * MILLI)).isEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class WatchCourseTest {
     private static final WatchEnd BROKEN = new WatchEnd.Finished();
 
-    private final WatchCourse course = new WatchCourse("r/", 1, false);
+    private final WatchCourse course = new WatchCourse("r/", 1, false, new WatchWorkload());
 
     private static WatchStream.Message createdAt(long revision) {
         return new WatchStream.Message("w0", revision, true, false, 0, "", false, List.of());
@@ -68,7 +68,7 @@ class WatchCourseTest {
 
     @Test
     void an_old_watcher_starts_anew_in_the_past_and_not_where_it_was() {
-        WatchCourse old = new WatchCourse("r/", 0, true);
+        WatchCourse old = new WatchCourse("r/", 0, true, new WatchWorkload());
         old.next();
         old.received(eventAt(900, 900));
         old.startAnew(1_000, new SplittableRandom(1));
@@ -79,7 +79,7 @@ class WatchCourseTest {
 
     @Test
     void an_old_watcher_comes_back_to_where_the_store_was_compacted() {
-        WatchCourse old = new WatchCourse("r/", 0, true);
+        WatchCourse old = new WatchCourse("r/", 0, true, new WatchWorkload());
         old.received(compactedAt(40, 50));
         var random = new SplittableRandom(1);
         assertThat(Stream.generate(() -> {

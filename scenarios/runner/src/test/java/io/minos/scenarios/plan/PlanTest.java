@@ -142,7 +142,7 @@ class PlanTest {
     @Test
     void a_store_with_plain_watches_gets_no_drawn_ones_and_an_existing_cluster_no_negative_revisions() {
         Scenario asked = scenario("{kind: register}, {kind: watch, perStream: 3, negative: true}", "");
-        Plan plain = Plan.of(asked, Offer.ofOperations(f -> !f.equals(WatchOptions.NAME)));
+        Plan plain = Plan.of(asked, new OperationsOffer(f -> !f.equals(WatchOptions.NAME)));
 
         assertThat(plain.scenario().workloads(WatchWorkload.class)).containsExactly(new WatchWorkload());
         assertThat(plain.limitsOfVerdict()).anyMatch(sentence -> sentence.startsWith("Only whole prefixes are watched"));

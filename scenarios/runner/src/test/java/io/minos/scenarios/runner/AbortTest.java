@@ -15,6 +15,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +97,7 @@ class AbortTest {
                 abort: %s
                 """.formatted(abort);
         var options = new Options(ScenarioFile.parse("test", yaml), 42, "./minos run", directory.resolve("run"), false, false, Duration.ofSeconds(60));
-        return new Run(options, cluster, (recorder, random) -> faults, new Progress()).perform();
+        return PlainRun.perform(options, cluster, (recorder, random) -> faults, new Progress());
     }
 
     @ParameterizedTest
@@ -116,7 +117,7 @@ class AbortTest {
 
     @Test
     void who_holds_out_is_not_aborted() throws Exception {
-        var store = new FaultScheduler(new Endless(), RunClock.SYSTEM, text -> {});
+        var store = new FaultScheduler(new Endless(), FaultGate.OPEN, RunClock.SYSTEM, text -> {});
         store.stop();
 
         assertThat(store.hasTarget(ScenarioFile.parse("test", "name: t\nworkloads: [{kind: set}]\nfaults: [{kind: kill}]").faults().get(0))).as("nothing more is injected").isFalse();

@@ -195,7 +195,7 @@ class CompanionWorkloadsTest {
                 + (workloads.equals(VANISHING) ? "1500ms" : "300ms") + "\nworkloads: [{kind: register}, " + workloads
                 + "]");
         var options = new Options(scenario, 1, "", directory.resolve("run"), false, false, Duration.ofSeconds(60));
-        return new Run(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress()).perform();
+        return PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress());
     }
 
     private static CheckResult check(Judgement judgement, String name) {

@@ -152,8 +152,8 @@ class DeadClusterTest {
         Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\nduration: 10m\n");
         var options = new Options(scenario, 1, "./minos run", directory, false, false, Duration.ofSeconds(30));
 
-        Judgement judgement = new Run(options, new Failing(2, 1), (recorder, random) -> new RunTest.Idle(),
-                new Progress()).perform();
+        Judgement judgement = PlainRun.perform(options, new Failing(2, 1), (recorder, random) -> new RunTest.Idle(),
+                new Progress());
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judgement.experiment().abort().reason()).isEqualTo("a majority of the nodes has crashed (n1, n2)");
@@ -205,7 +205,7 @@ class DeadClusterTest {
     private Judgement run(MemoryCluster cluster, String fields, boolean failFast, Progress progress) throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\n" + fields);
         var options = new Options(scenario, 1, "./minos run", directory, false, failFast, Duration.ofSeconds(30));
-        return new Run(options, cluster, (recorder, random) -> new RunTest.Idle(), progress).perform();
+        return PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), progress);
     }
 
     @Test

@@ -84,7 +84,7 @@ class DrivenRunTest {
 
     private Judgement judged(MemoryCluster system) throws Exception {
         system.nodes().forEach(facts.putArray("nodes")::add);
-        try (var run = new DrivenRun(directoryOf(system), system, facts)) {
+        try (var run = new DrivenRun(directoryOf(system), system, facts, new Progress())) {
             var store = new RecordedStore(run.recorder(), system.connect("n1", TIMEOUT), "n1");
             String process = run.ids().next();
             for (int i = 0; i < WRITES; i++) {

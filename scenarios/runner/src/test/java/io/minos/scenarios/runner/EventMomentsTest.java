@@ -21,6 +21,7 @@ import io.minos.nemesis.fault.Operators;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.TimedLanes;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -138,7 +139,7 @@ final class EventMomentsTest {
 
     /** Repeats the step until a node is killed or the time is over, and returns the faults that never came. */
     private List<FaultSpec> play(String yaml, Duration time, Step step) throws IOException, InterruptedException {
-        var scheduler = new FaultScheduler(Faults.of(nemesis), RunClock.SYSTEM, text -> {});
+        var scheduler = new FaultScheduler(Faults.of(nemesis), FaultGate.OPEN, RunClock.SYSTEM, text -> {});
         var lanes = new TimedLanes(faults(yaml), time, scheduler, ClusterState.UNKNOWN, () -> 0);
         long endNanos = System.nanoTime() + time.toNanos();
         while (kill().isEmpty() && System.nanoTime() < endNanos) {

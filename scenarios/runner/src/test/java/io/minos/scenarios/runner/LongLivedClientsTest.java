@@ -64,7 +64,7 @@ class LongLivedClientsTest {
                 + "}]");
         var options = new Options(scenario, 1, "", directory.resolve("run"), false, false, Duration.ofSeconds(60));
 
-        assertThat(new Run(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress()).perform()
+        assertThat(PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress())
                 .checks())
                 .filteredOn(check -> check.check().equals("watch")).extracting(CheckResult::verdict)
                 .containsExactly(expected);

@@ -492,7 +492,7 @@ class RunTest {
 
     private Judgement run(Scenario scenario, MemoryCluster cluster, BiFunction<Recorder, RandomGenerator, Faults> faults) throws Exception {
         var options = new Options(scenario, 42, "./minos run", directory.resolve("run"), false, failFast, Duration.ofSeconds(60));
-        return new Run(options, cluster, faults, new Progress()).perform();
+        return PlainRun.perform(options, cluster, faults, new Progress());
     }
 
     private static Scenario scenario(String more) {

@@ -11,7 +11,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.reports.Reports;
-import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.OperationsOffer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -131,7 +131,7 @@ class ScheduleTest {
     private Judgement run(String faults) throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: timed\nworkloads: [{kind: register}]\nduration: 60s\nfaults: [" + faults + "]");
         var options = new Options(scenario, 42, "./minos run", directory, false, false, Duration.ofSeconds(60));
-        return new Run(Plan.of(scenario, Offer.ofOperations(f -> true)), options, new MemoryCluster(), load,
+        return new Run(Plan.of(scenario, new OperationsOffer(f -> true)), options, new MemoryCluster(), load,
                 (recorder, random) -> new Noting(), new Progress()).by(load).perform();
     }
 

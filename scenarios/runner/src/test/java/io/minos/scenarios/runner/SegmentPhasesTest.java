@@ -35,7 +35,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.internal.HeldNodes;
 import io.minos.scenarios.cluster.internal.NodeInspection;
-import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.OperationsOffer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
@@ -91,7 +91,7 @@ class SegmentPhasesTest {
 
         Judgement runTwoSegments(boolean failFast) throws IOException, InterruptedException {
             var options = new Options(scenario, 1, "./minos run", directory, false, failFast, TIME_PER_CHECK);
-            Plan plan = Plan.of(scenario, Offer.ofOperations(this::answers));
+            Plan plan = Plan.of(scenario, new OperationsOffer(this::answers));
             return new LongRun(plan, options, 2, this, progress, line -> { }).perform();
         }
 

@@ -59,8 +59,8 @@ class StormRunTest {
         Scenario scenario = ScenarioFile.parse("test", "name: storm\nworkloads: [{kind: register}, {kind: set}]\n"
                 + "storm: {kinds: [pause], rate: 20, for: 1ms..50ms, round: 500ms, calm: 300ms}\nduration: " + duration);
         var options = new Options(scenario, 42, "./minos run", directory, false, true, Duration.ofSeconds(60));
-        return new Run(options, cluster, (recorder, random) -> faults(new FaultJournal(recorder), afterHeal),
-                new Progress()).perform();
+        return PlainRun.perform(options, cluster, (recorder, random) -> faults(new FaultJournal(recorder), afterHeal),
+                new Progress());
     }
 
     private Faults faults(FaultJournal journal, Illness afterHeal) {

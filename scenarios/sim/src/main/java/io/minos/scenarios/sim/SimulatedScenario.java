@@ -61,11 +61,6 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
         this(scenario, world, settleWithin, leases, users, askProgressEvery, operationsMax, 0);
     }
 
-    /** Without users, and nobody asks for progress. */
-    public SimulatedScenario(Scenario scenario, WorldOptions world, Duration settleWithin, int leases, long operationsMax) {
-        this(scenario, world, settleWithin, leases, 0, Duration.ZERO, operationsMax);
-    }
-
     private static void require(boolean holds, String message) {
         if (!holds) {
             throw new IllegalArgumentException(message);

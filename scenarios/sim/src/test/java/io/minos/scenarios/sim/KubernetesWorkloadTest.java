@@ -39,7 +39,7 @@ class KubernetesWorkloadTest {
         Scenario scenario = Scenario.plain("k8s", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20),
                 List.of(new KubernetesWorkload(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
                 Duration.ofSeconds(2), Duration.ZERO);
-        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0,
+        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, 0, Duration.ZERO,
                 SimulatedScenario.WITHOUT_END);
     }
 

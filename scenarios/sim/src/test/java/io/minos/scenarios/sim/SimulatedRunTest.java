@@ -37,7 +37,8 @@ class SimulatedRunTest {
     private static SimulatedScenario quiet(List<WorkloadDefinition> workloads) {
         Scenario scenario = Scenario.plain("quiet", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), workloads, List.of(), Duration.ofSeconds(10), 100, 10,
                 Duration.ofSeconds(2), Duration.ofSeconds(3));
-        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 2, SimulatedScenario.WITHOUT_END);
+        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 2, 0, Duration.ZERO,
+                SimulatedScenario.WITHOUT_END);
     }
 
     private static final List<WorkloadDefinition> ALL = List.of(new RegisterWorkload(3, 5, 40, 0, 0), new SetWorkload(1, 50), new TxnWorkload(1, 3, 4, 30),
@@ -91,7 +92,7 @@ class SimulatedRunTest {
     @Test
     void the_load_ends_early_after_as_many_operations_as_are_wanted() {
         SimulatedScenario whole = quiet(ALL);
-        Played played = SimulatedRun.play(new SimulatedScenario(whole.scenario(), whole.world(), whole.settleWithin(), 0, 50), 3);
+        Played played = SimulatedRun.play(new SimulatedScenario(whole.scenario(), whole.world(), whole.settleWithin(), 0, 0, Duration.ZERO, 50), 3);
         assertThat(played.operations()).isEqualTo(50);
         assertThat(played.violation()).isEmpty();
     }
@@ -102,7 +103,7 @@ class SimulatedRunTest {
         SimulatedScenario whole = quiet(ALL);
         WorldOptions quiet = whole.world();
         WorldOptions slow = new WorldOptions(3, quiet.net(), new WorldOptions.Disk(4_000_000_000L, 0), quiet.clocks(), quiet.node());
-        Played played = SimulatedRun.play(new SimulatedScenario(whole.scenario(), slow, Duration.ofSeconds(3), 0, 50), 3);
+        Played played = SimulatedRun.play(new SimulatedScenario(whole.scenario(), slow, Duration.ofSeconds(3), 0, 0, Duration.ZERO, 50), 3);
         assertThat(played.violation()).map(Violation::promise).hasValueSatisfying(promise -> assertThat(promise).startsWith("liveness-"));
         assertThat(played.newest()).isNotEmpty();
     }

@@ -91,7 +91,8 @@ class NatsTest {
     void a_hunt_cuts_the_power_only_where_every_write_is_synced() throws IOException {
         Path server = StoreRuns.printing(directory, "nats-server: v2.15.3");
         ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("f.yaml",
-                "name: s\nworkloads: [{kind: register}]\ncluster: {target: \"nats:" + server + "\"}"), List.of());
+                "name: s\nworkloads: [{kind: register}]\ncluster: {target: \"nats:" + server + "\"}"),
+                List.of(), List.of());
 
         assertThat(LongStream.rangeClosed(1, 200).mapToObj(seed -> draw.draw(seed).scenario())
                 .filter(scenario -> scenario.allFaults().stream().anyMatch(fault -> fault.kind() == FaultKind.POWER_CUT

@@ -8,6 +8,7 @@ import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.LogStore;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.QueueStore;
@@ -196,6 +197,6 @@ public class ClusterShapesTest {
         Path file = EXAMPLES.resolve(name).resolve(name + ".yaml");
 
         assertThat(ScenarioFile.read(file).cluster().nodes()).isEqualTo(nodes);
-        assertThat(ScenarioFile.programs(file).backends()).hasSize(backends);
+        assertThat(ScenarioFile.programs(ConfiguredFile.parse(file.toString())).backends()).hasSize(backends);
     }
 }

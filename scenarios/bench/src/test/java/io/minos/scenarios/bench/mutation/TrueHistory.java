@@ -14,7 +14,6 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
-import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
 import java.nio.file.Path;
@@ -50,7 +49,8 @@ public final class TrueHistory {
 
     /** Takes a history in Minos's own format. */
     public static TrueHistory of(String name, History history) {
-        return new TrueHistory(name, history, new KeyValueRules(history), events -> Run.judge(History.of(events), JUDGE));
+        return new TrueHistory(name, history, new KeyValueRules(history),
+                events -> JUDGE.judgeRun(History.of(events), CheckContext.NONE));
     }
 
     /** Plays a seed of the simulator. */

@@ -69,14 +69,8 @@ public final class CampaignRuns {
                 || Place.of(scenario.cluster()).isAttached() || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND);
     }
 
-    /** Runs what is left of the campaign in {@code directory}, one run at a time. */
-    public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
-            Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
-        return perform(given, shard, directory, timeLimit, baseline, planned, 1, terminal);
-    }
-
     /**
-     * Does the same with up to {@code jobs} clusters at once.
+     * Runs what is left of the campaign in {@code directory}, with up to {@code jobs} clusters at once.
      *
      * @param planned how a run is done; what is wrong with one is found out here, before anything starts
      * @return the exit code, for all runs of the shard

@@ -12,6 +12,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.surge.Surge;
 import io.minos.nemesis.internal.surge.Surges;
 import io.minos.scenarios.load.LoadPlan;
+import io.minos.scenarios.load.LoadPlans;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.util.ArrayList;
@@ -59,8 +60,8 @@ class OpenLoopTest {
                     timeout: 500ms
                     """ + fields.replace("; ", "\n"));
             var random = new SplittableRandom(1);
-            plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(
-                    IntStream.range(0, scenario.concurrency()).boxed().toList(), List.of(), List.of()), random, 0);
+            plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(
+                    IntStream.range(0, scenario.concurrency()).boxed().toList(), List.of(), List.of()), random);
             loop = new OpenLoop<>(scenario, NODES, plan, client -> NODES.get(client % 2), this, random);
         }
 

@@ -14,6 +14,7 @@ import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ValueEncoding;
 import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -22,7 +23,6 @@ import io.minos.client.internal.EncodedStore;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.scenarios.generator.Generator;
-import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -157,6 +157,6 @@ class ShapedLoadTest {
                 store.perform("0", new Operation.FinalRead(objects.prefix(), false)).join();
             }
         }
-        return Run.judge(HistoryReader.read(file), new Judge(Runnable::run, Duration.ofSeconds(60)));
+        return new Judge(Runnable::run, Duration.ofSeconds(60)).judgeRun(HistoryReader.read(file), CheckContext.NONE);
     }
 }

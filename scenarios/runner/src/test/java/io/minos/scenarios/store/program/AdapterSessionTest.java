@@ -6,6 +6,7 @@ import io.minos.checker.history.Action;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,8 +35,9 @@ class AdapterSessionTest {
     @Test
     void a_client_keeps_its_adapter_and_says_when_it_has_lost_it(@TempDir Path directory) throws IOException {
         Path script = Files.writeString(directory.resolve("adapter.sh"), ADAPTER);
-        var programs = ScenarioFile.programs(Files.writeString(directory.resolve("kv.yaml"),
-                "name: kv\ncluster: {start: kv, adapter: sh " + script + "}\n"));
+        Path file = Files.writeString(directory.resolve("kv.yaml"),
+                "name: kv\ncluster: {start: kv, adapter: sh " + script + "}\n");
+        var programs = ScenarioFile.programs(ConfiguredFile.parse(file.toString()));
         var address = new InetSocketAddress("127.0.0.1", 1);
         var node = new NodePlace("n1", directory, List.of(address), address, Map.of("n1", List.of(address)),
                 OptionalLong.empty());

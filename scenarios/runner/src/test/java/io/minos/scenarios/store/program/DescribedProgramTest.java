@@ -7,6 +7,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
@@ -41,7 +42,8 @@ class DescribedProgramTest {
 
     private DescribedProgram described(String cluster) throws IOException {
         String yaml = "name: kv\ncluster:\n" + ("adapter: cat\n" + cluster).indent(2);
-        return new DescribedProgram(ScenarioFile.programs(Files.writeString(directory.resolve("kv.yaml"), yaml)));
+        Path file = Files.writeString(directory.resolve("kv.yaml"), yaml);
+        return new DescribedProgram(ScenarioFile.programs(ConfiguredFile.parse(file.toString())));
     }
 
     /** Returns one of three nodes. Node N listens at 10.0.0.N, at 100, 101 and 102; its proxies at 2N1 and 2N2. */

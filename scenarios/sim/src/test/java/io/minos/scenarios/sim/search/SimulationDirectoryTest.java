@@ -106,7 +106,8 @@ class SimulationDirectoryTest {
         List<WorkloadDefinition> workloads = List.of(new RegisterWorkload(3, 5, 40, 0, 0), new SetWorkload(1, 50), new WatchWorkload(2, 1, Duration.ofSeconds(2), false, false, 1, 0, false));
         Scenario scenario = Scenario.plain("small", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads, List.of(), Duration.ofSeconds(4), 100, 6,
                 Duration.ofSeconds(2), Duration.ZERO);
-        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, SimulatedScenario.WITHOUT_END);
+        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, 0, Duration.ZERO,
+                SimulatedScenario.WITHOUT_END);
     }
 
     private static Played violating(Played played, Violation violation) {

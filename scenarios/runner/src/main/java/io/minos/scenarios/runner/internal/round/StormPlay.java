@@ -56,12 +56,11 @@ final class StormPlay {
                 hasLogs ? sensors.loggedUnderLoad() : List.of()), random.nextLong());
     }
 
-    /** Injects faults for this long, and returns when they are healed. */
-    void perform(Duration length) {
-        perform(length, false);
-    }
-
-    /** @param keepsOutage whether the round ends by taking the leader away, which stays away after the other heals */
+    /**
+     * Injects faults for this long, and returns when they are healed.
+     *
+     * @param keepsOutage whether the round ends by taking the leader away, which stays away after the other heals
+     */
     Ending perform(Duration length, boolean keepsOutage) {
         state = StormSchedule.beginRound(state, scheduler.nanos(), length, keepsOutage);
         StormSigns signs = look(List.of());

@@ -52,12 +52,10 @@ public final class FaultScheduler implements Faults {
     private volatile boolean awaitsRecovery;
     private volatile @Nullable Throwable failure;
 
-    /** @param display takes a few words on what the lanes do, whenever that changes */
-    public FaultScheduler(Faults faults, RunClock clock, Consumer<String> display) {
-        this(faults, FaultGate.OPEN, clock, display);
-    }
-
-    /** @param gate holds back every fault while the cluster is not well enough for it */
+    /**
+     * @param gate holds back every fault while the cluster is not well enough for it
+     * @param display takes a few words on what the lanes do, whenever that changes
+     */
     public FaultScheduler(Faults faults, FaultGate gate, RunClock clock, Consumer<String> display) {
         this.faults = faults;
         this.gate = gate;
@@ -117,12 +115,11 @@ public final class FaultScheduler implements Faults {
         return clock.nanos();
     }
 
-    /** Injects a fault on a lane of its own, and returns at once. */
-    public ScheduledFault begin(FaultSpec spec, LongSupplier writes) {
-        return begin(spec, writes, () -> { });
-    }
-
-    /** @param atReturn runs just before the heal, or right after a heal that starts the nodes */
+    /**
+     * Injects a fault on a lane of its own, and returns at once.
+     *
+     * @param atReturn runs just before the heal, or right after a heal that starts the nodes
+     */
     public ScheduledFault begin(FaultSpec spec, LongSupplier writes, Runnable atReturn) {
         return new ScheduledFault(spec, this, writes, atReturn);
     }

@@ -57,7 +57,7 @@ class AccessTest {
         Identity client = identity("client", algorithm, bits, form.equals("PRIVATE KEY"));
 
         assertThat(Path.of(client.key())).content().startsWith("-----BEGIN " + form + "-----");
-        assertThat(ask(member, client, Access.tls(member.cert(), client.cert(), client.key()))).isEqualTo(ANSWERED);
+        assertThat(ask(member, client, Access.tls(member.cert(), client.cert(), client.key(), true))).isEqualTo(ANSWERED);
     }
 
     @Test
@@ -65,7 +65,7 @@ class AccessTest {
         Identity member = identity("elsewhere", "EC", 256, true);
         Identity client = identity("client", "EC", 256, true);
 
-        assertThatThrownBy(() -> ask(member, client, Access.tls(member.cert(), client.cert(), client.key()))).isInstanceOf(SSLHandshakeException.class);
+        assertThatThrownBy(() -> ask(member, client, Access.tls(member.cert(), client.cert(), client.key(), true))).isInstanceOf(SSLHandshakeException.class);
         assertThat(ask(member, client, Access.tls("", client.cert(), client.key(), false))).isEqualTo(ANSWERED);
     }
 
@@ -73,13 +73,13 @@ class AccessTest {
     void what_is_no_key_is_named() throws Exception {
         String cert = identity("client", "EC", 256, true).cert();
 
-        assertThatThrownBy(() -> Access.tls("", cert, cert)).isInstanceOf(ScenarioException.class).hasMessageEndingWith(cert + "; it must be a PEM file without a password");
+        assertThatThrownBy(() -> Access.tls("", cert, cert, true)).isInstanceOf(ScenarioException.class).hasMessageEndingWith(cert + "; it must be a PEM file without a password");
     }
 
     /** The status of a server that lets only this client in. */
     private static int ask(Identity member, Identity client, SSLContext tls) throws Exception {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName("localhost"), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(Access.tls(client.cert(), member.cert(), member.key())) {
+        server.setHttpsConfigurator(new HttpsConfigurator(Access.tls(client.cert(), member.cert(), member.key(), true)) {
             @Override
             public void configure(HttpsParameters connection) {
                 var demanding = getSSLContext().getDefaultSSLParameters();

@@ -16,6 +16,7 @@ import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -51,7 +52,7 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
     @TempDir
     Path directory;
     private HistoryWriter history;
-    private final FaultScheduler scheduler = new FaultScheduler(this, RunClock.SYSTEM, shown -> {});
+    private final FaultScheduler scheduler = new FaultScheduler(this, FaultGate.OPEN, RunClock.SYSTEM, shown -> {});
     private RoundSeries rounds;
 
     @BeforeEach

@@ -21,6 +21,7 @@ import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.runner.internal.schedule.VirtualClock;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.io.PrintStream;
@@ -74,7 +75,8 @@ class StormPlayTest implements Faults, EpisodeClients {
     private void play(String storm, boolean mayLoseMajority) throws InterruptedException {
         play(storm, (table, stage) -> {
             var play = new StormPlay(table, stage, new SplittableRandom(1), mayLoseMajority);
-            Collections.nCopies(rounds, Duration.ofSeconds(30).dividedBy(rounds)).forEach(play::perform);
+            Collections.nCopies(rounds, Duration.ofSeconds(30).dividedBy(rounds))
+                    .forEach(length -> play.perform(length, false));
         });
     }
 
@@ -92,7 +94,7 @@ class StormPlayTest implements Faults, EpisodeClients {
                             .with(LogFiles.class, node -> Optional.of(logs.resolve(node)));
                     default -> Optional.empty();
                 });
-        var scheduler = new FaultScheduler(this, clock, text -> {});
+        var scheduler = new FaultScheduler(this, FaultGate.OPEN, clock, text -> {});
         if (!restartTime.isZero()) restart = () -> scheduler.rest(restartTime);
         var stage = new EpisodeStage(cluster, ClusterState.UNKNOWN, scheduler,
                 new StateSensors(cluster, ClusterState.UNKNOWN, scheduler), this, clock::nanos);

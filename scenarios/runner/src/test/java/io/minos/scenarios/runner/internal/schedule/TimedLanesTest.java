@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TimedLanesTest implements Faults {
     private final VirtualClock clock = new VirtualClock();
     private final List<String> calls = new CopyOnWriteArrayList<>();
-    private final FaultScheduler schedule = new FaultScheduler(this, clock, text -> {});
+    private final FaultScheduler schedule = new FaultScheduler(this, FaultGate.OPEN, clock, text -> {});
     private volatile boolean observed;
     private Duration restart = Duration.ZERO;
 
@@ -62,11 +63,11 @@ class TimedLanesTest implements Faults {
     void a_hold_lets_no_lane_heal_or_inject() throws InterruptedException {
         var kill = new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.After(Duration.ZERO),
                 Duration.ofSeconds(5));
-        schedule.begin(kill, () -> 0);
+        schedule.begin(kill, () -> 0, () -> { });
         clock.advance(Duration.ofSeconds(1));
 
         schedule.hold();
-        schedule.begin(kill, () -> 0);
+        schedule.begin(kill, () -> 0, () -> { });
         clock.release();
 
         assertThat(schedule.freeze()).hasSize(1);
