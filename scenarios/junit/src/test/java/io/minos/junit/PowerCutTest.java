@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.fault.FaultKind;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +29,8 @@ class PowerCutTest {
 
         nemesis.inject("power-cut", "n1").close();
 
-        assertThat(client.get("k")).contains("before");
+        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().ignoreException(CallFailedException.class)
+                .untilAsserted(() -> assertThat(client.get("k")).contains("before"));
         assertThatThrownBy(() -> nemesis.inject("member-add-learner", "n1")).isInstanceOf(MinosException.class)
                 .hasMessageContaining("add .faults(\"member-add-learner\")");
     }
