@@ -12,7 +12,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.internal.liveness.CatchUpEvidence;
 import io.minos.checker.internal.plan.PlanAccounting;
@@ -195,8 +194,8 @@ class ArrowsTest {
                 .ignoreDependency(belongToAnyOf(FaultKind.class), resideInAPackage("io.minos.nemesis.internal.*"))
                 .ignoreDependency(resideInAnyPackage("io.minos.nemesis.internal", "io.minos.nemesis.internal.trigger"),
                         resideInAPackage("io.minos.nemesis.fault"))
-                // These released types use the engine of excuses, which reads the Guarantees in their package.
-                .ignoreDependency(belongToAnyOf(Ruling.class, ExcusingCheck.class), resideInAPackage("..internal.excuse"))
+                // This released type uses the engine of excuses, which reads the Guarantees in its package.
+                .ignoreDependency(belongToAnyOf(Ruling.class), resideInAPackage("..internal.excuse"))
                 // The parts of a run implement and take its released types.
                 .ignoreDependency(resideInAPackage("..runner.internal.."), resideInAPackage("io.minos.scenarios.runner"))
                 .check(minos);

@@ -2,11 +2,11 @@ package io.minos.reports;
 
 import static java.util.Map.entry;
 
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.logs.RunClues;
@@ -51,7 +51,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlayedRound.FACT, PlanAccount.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS,
             Judge.FAIL_FAST, RunEnd.UNFINISHED, SegmentedJudgement.GROWTH,
-            ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
+            Excuse.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT,
             "skipReasons", "targetParameters", "targetSettings", "targetDoubt", "documentedWeaknesses",
             "repeatRate", "sweeps", "partsLeftOut", "lowered");

@@ -52,7 +52,7 @@ class HeadlineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "durable":true,"except":["kill"] | These guarantees excuse 2 violations.
+            "durable":true,"except":["kill"] | These guarantees excuse 1 violation.
             "durable":false                  | The store lost at least 1 write during faults
             """)
     void valid_counts_the_violations_that_it_excuses(String weaker, String sentence, @TempDir Path directory)

@@ -35,7 +35,7 @@ class JudgedTest {
         Document page = Xml.parse(Files.readString(files.html()));
         assertThat(page.getDocumentElement().getTextContent()).contains("A read must show every change that was acknowledged before it began.", "which need not be the cause", "n1, the leader, was cut off from the others", "links to n1 blackholed");
         Element impossible = Xml.all(page, "details").stream().filter(each -> each.getAttribute("class").equals("row impossible")).findFirst().orElseThrow();
-        assertThat(impossible.getTextContent()).contains("read x → x=1", "possible was: revision 3 or later", "\"f\":\"read\"");
+        assertThat(impossible.getTextContent()).contains("read x → x=1", "possible was: x is 2", "\"f\":\"read\"");
         assertThat(Integer.parseInt(Xml.parse(Files.readString(files.junit())).getDocumentElement().getAttribute("failures"))).isPositive();
         assertThat(Files.readString(files.summary())).startsWith("# INVALID\n");
     }

@@ -177,7 +177,7 @@ class TimelineBrowserTest extends TimelineFixture {
         browser.open(stale.resolve(Reports.HTML).toUri());
         tab.click("article a.explore");
         tab.awaitOpen();
-        tab.awaitText("#explanation", "#" + at(330) + " write x=2\nthen x is 2 or 3");
+        tab.awaitText("#explanation", "#" + at(330) + " write x=2\nthen x is 2\n");
         assertThat(tab.text("#explanation .blocked")).contains("#" + at(400), "is impossible: x is 2");
         assertThat(tab.shown()).contains(at(330), at(400)).doesNotContain(at(20), at(600));
         assertThat(browser.evaluate("(s => s.points.steps.every((point, i, all) => point.at > s.axis.start[point.row]"

@@ -31,6 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every kind of violation has a headline that says what went wrong. */
 class ViolationHeadlineTest {
     private static final String RULE = "The store is right.";
+    /** No check reports these, but stored results have them. */
+    private static final Set<String> OF_STORED_RESULTS =
+            Set.of("real-time", "took-effect-twice", "doubled-revision", "lost-write", "wrong-prev", "wrong-deleted");
     private static final Set<String> KINDS = new TreeSet<>();
 
     @BeforeAll
@@ -76,7 +79,8 @@ class ViolationHeadlineTest {
     void every_headline_is_of_a_kind_that_a_check_has() throws IOException {
         assertThat(keys().stream().filter(key -> !key.startsWith("simulator/"))
                 .filter(key -> !(key.startsWith("needs:") && Relaxation.isName(key.substring("needs:".length()))))
-                .map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))).isSubsetOf(KINDS);
+                .map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))
+                .filter(kind -> !OF_STORED_RESULTS.contains(kind))).isSubsetOf(KINDS);
     }
 
     @Test

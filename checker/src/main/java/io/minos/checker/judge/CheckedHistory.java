@@ -1,7 +1,6 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.excuse.Excuse;
@@ -41,12 +40,12 @@ record CheckedHistory(History history, History main, List<CheckResult> results, 
         for (int i = 0; i < checks.size(); i++) {
             CheckResult result = all.get(i);
             Optional<String> skipReason = result.verdict() != Verdict.VALID ? Optional.empty()
-                    : result.facts().containsKey(ExcusingCheck.WHOLLY_EXCUSED) ? Optional.of(result.reason())
+                    : result.facts().containsKey(Excuse.WHOLLY_EXCUSED) ? Optional.of(result.reason())
                     : checks.get(i).skipReason(history);
-            if (result.facts().get(ExcusingCheck.EXCUSED) instanceof String sentence) {
+            if (result.facts().get(Excuse.EXCUSED) instanceof String sentence) {
                 excused.add(result.check() + ": " + sentence);
             }
-            if (result.facts().get(ExcusingCheck.EXCUSED_COUNT) instanceof Number count) {
+            if (result.facts().get(Excuse.EXCUSED_COUNT) instanceof Number count) {
                 excusedCount += count.longValue();
             }
             List<Object> excuses = result.facts().get(Excuse.FACT) instanceof List<?> granted ? List.copyOf(granted)

@@ -1,7 +1,7 @@
 package io.minos.checker.judge;
 
+import io.minos.checker.certificate.RunSearch;
 import io.minos.checker.certificate.internal.Certification;
-import io.minos.checker.certificate.internal.ExactSearch;
 import io.minos.checker.check.Check;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -22,7 +22,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
-import io.minos.verifier.internal.history.ParsedHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,8 @@ public final class Judge {
     private final Executor executor;
     private final Duration timePerCheck;
     private final long wordsMax;
-    private final boolean growing;
+    /** Returns what one check may spend on a history. */
+    private final Function<History, Budget> budgets;
     private final List<String> proofs;
     private final List<WorkloadDefinition> workloads;
     private final Optional<Supplier<Engine>> knossos;
@@ -84,15 +84,15 @@ public final class Judge {
 
     /** @param wordsMax for the cache of one search, in words of 8 bytes */
     public Judge(Executor executor, Duration timePerCheck, long wordsMax) {
-        this(executor, timePerCheck, wordsMax, false, List.of(), List.of(), Optional.empty());
+        this(executor, timePerCheck, wordsMax, history -> ofTime(timePerCheck, 1, wordsMax), List.of(), List.of(), Optional.empty());
     }
 
-    private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing, List<String> proofs,
+    private Judge(Executor executor, Duration timePerCheck, long wordsMax, Function<History, Budget> budgets, List<String> proofs,
             List<WorkloadDefinition> workloads, Optional<Supplier<Engine>> knossos) {
         this.executor = executor;
         this.timePerCheck = timePerCheck;
         this.wordsMax = wordsMax;
-        this.growing = growing;
+        this.budgets = budgets;
         this.proofs = proofs;
         this.workloads = workloads;
         this.knossos = knossos;
@@ -100,17 +100,26 @@ public final class Judge {
 
     /** Returns a judge that gives each check this one's time for every 100,000 operations that a history has begun. */
     public Judge growing() {
-        return new Judge(executor, timePerCheck, wordsMax, true, proofs, workloads, knossos);
+        return spending(history -> ofTime(timePerCheck, 1 + history.operations().size() / OPERATIONS_PER_BUDGET, wordsMax));
+    }
+
+    /** Returns a judge that gives each check so many steps in place of a time, and so decides alike on every machine. */
+    public Judge countingSteps(long stepsMax) {
+        return spending(history -> Budget.ofSteps(stepsMax, wordsMax));
+    }
+
+    private Judge spending(Function<History, Budget> other) {
+        return new Judge(executor, timePerCheck, wordsMax, other, proofs, workloads, knossos);
     }
 
     /** Returns a judge for which each of these checks is UNKNOWN if it only finds no anomaly, or does not run. */
     public Judge requiringProofs(List<String> checks) {
-        return new Judge(executor, timePerCheck, wordsMax, growing, List.copyOf(checks), workloads, knossos);
+        return new Judge(executor, timePerCheck, wordsMax, budgets, List.copyOf(checks), workloads, knossos);
     }
 
     /** Returns a judge that takes models and checkers from these workloads, and not from a history's description. */
     public Judge withWorkloads(List<WorkloadDefinition> definitions) {
-        return new Judge(executor, timePerCheck, wordsMax, growing, proofs, List.copyOf(definitions), knossos);
+        return new Judge(executor, timePerCheck, wordsMax, budgets, proofs, List.copyOf(definitions), knossos);
     }
 
     /**
@@ -121,7 +130,7 @@ public final class Judge {
      *     the verdict as it is
      */
     public Judge crossCheckedBy(Supplier<Engine> loader) {
-        return new Judge(executor, timePerCheck, wordsMax, growing, proofs, workloads, Optional.of(loader));
+        return new Judge(executor, timePerCheck, wordsMax, budgets, proofs, workloads, Optional.of(loader));
     }
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
@@ -132,17 +141,26 @@ public final class Judge {
     /** Judges a recorded run by the checks that the registry chooses for it, and by its certificate. */
     public Judgement judgeRun(History recorded, CheckContext context) {
         History history = RunEnd.withoutProvisionalReads(recorded);
-        Supplier<ParsedHistory> lines = Certification.read(history, executor);
-        ExactSearch.of(history).offer(lines);
-        CheckSelection selection = select(history, context);
-        CheckedHistory checked = check(history, selection.checks(), context.logs(), selection.skipped());
-        UnaryOperator<CheckResult> dated = result -> Preludes.addedTo(List.of(Calls.of(result, history)), history, context.logs()).get(0);
-        List<CheckResult> named = !checked.isViolated() ? checked.results() : guarded("relaxations", checked.results(),
-                results -> RelaxationSearch.name(results, history, budget(history), dated));
-        List<CheckResult> certified = guarded(Certification.NAME, named,
-                results -> Certification.addTo(results, history, checked.main(), lines, budget(history), dated));
-        return compose(checked, guarded("cross-check", certified, results -> crossChecked(results, checked.main())),
-                context.logs(), restated -> judgeRun(restated, context));
+        try {
+            CheckedHistory checked = check(history, select(history, context), context.logs(), true);
+            List<CheckResult> named = !checked.isViolated() ? checked.results() : guarded("relaxations", checked.results(),
+                    results -> RelaxationSearch.name(results, history, budget(history), dated(history, context.logs())));
+            List<CheckResult> certified = certified(history, checked, named, context.logs());
+            return compose(checked, guarded("cross-check", certified, results -> crossChecked(results, checked.main())),
+                    context.logs(), restated -> judgeRun(restated, context));
+        } finally {
+            RunSearch.release(history);
+        }
+    }
+
+    private static UnaryOperator<CheckResult> dated(History history, Map<String, Supplier<Stream<String>>> logs) {
+        return result -> Preludes.addedTo(List.of(Calls.of(result, history)), history, logs).get(0);
+    }
+
+    private List<CheckResult> certified(History history, CheckedHistory checked, List<CheckResult> found,
+            Map<String, Supplier<Stream<String>>> logs) {
+        return guarded(Certification.NAME, found,
+                results -> Certification.addTo(results, history, checked.main(), budget(history), dated(history, logs)));
     }
 
     private List<CheckResult> crossChecked(List<CheckResult> results, History history) {
@@ -169,9 +187,12 @@ public final class Judge {
         }
     }
 
+    private static Budget ofTime(Duration time, long parts, long wordsMax) {
+        return new Budget(System::nanoTime, (long) Math.min(Long.MAX_VALUE / 2.0, (double) time.toNanos() * parts), wordsMax);
+    }
+
     private Budget budget(History history) {
-        long parts = growing ? 1 + history.operations().size() / OPERATIONS_PER_BUDGET : 1;
-        return new Budget(System::nanoTime, (long) Math.min(Long.MAX_VALUE / 2.0, (double) timePerCheck.toNanos() * parts), wordsMax);
+        return budgets.apply(history);
     }
 
     private CheckSelection select(History history, CheckContext context) {
@@ -180,11 +201,17 @@ public final class Judge {
 
     /**
      * Judges a run that is still going on as {@link #judgeRun} would judge it if it were interrupted now, but without the
-     * nodes' logs and without a certificate, and returns the first check that is INVALID.
+     * nodes' logs, and returns the first check that is INVALID.
      */
     public Optional<CheckResult> firstViolation(History soFar) {
-        return check(soFar, select(soFar, CheckContext.NONE).checks(), Map.of(), List.of()).results().stream()
+        return upToViolation(soFar, select(soFar, CheckContext.NONE)).stream()
                 .filter(check -> check.verdict() == Verdict.INVALID).findFirst();
+    }
+
+    /** Returns the results of the chosen checks and, unless one has a violation, of the certificate. It names no finding. */
+    public List<CheckResult> upToViolation(History history, CheckSelection selection) {
+        CheckedHistory checked = check(history, selection, Map.of(), true);
+        return checked.isViolated() ? checked.results() : certified(history, checked, checked.results(), Map.of());
     }
 
     /** Judges a history by the chosen checks, and reports the others as skipped. */
@@ -197,27 +224,37 @@ public final class Judge {
      * @param notRun the checks that the caller left out although the history concerns them
      */
     public Judgement judge(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
-        CheckedHistory checked = check(recorded, checks, logs, notRun);
+        CheckedHistory checked = check(recorded, new CheckSelection(checks, notRun), logs, false);
         return compose(checked, checked.results(), logs, restated -> judge(restated, checks, logs, notRun));
     }
 
-    /** A violation must also stand if the faults whose heals are unconfirmed have stayed in force. */
-    private CheckedHistory check(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
-        CheckedHistory checked = checkAsRecorded(recorded, checks, logs, notRun);
+    /**
+     * A violation must also stand if the faults whose heals are unconfirmed have stayed in force.
+     *
+     * @param searchesFirst whether the certificate will be needed, so that its search can begin before any check asks for it
+     */
+    private CheckedHistory check(History recorded, CheckSelection selection, Map<String, Supplier<Stream<String>>> logs, boolean searchesFirst) {
+        // Whatever fails here fails again for the check that needs the search, and is reported there.
+        if (searchesFirst) CompletableFuture.runAsync(() -> RunSearch.of(recorded, budget(recorded)), executor);
+        CheckedHistory checked = checkAsRecorded(recorded, recorded, selection, logs);
         return !checked.isViolated() ? checked
-                : EventIndex.withUnconfirmedFailed(recorded).map(failed -> checkAsRecorded(failed, checks, logs, notRun)).orElse(checked);
+                : EventIndex.withUnconfirmedFailed(recorded).map(failed -> checkAsRecorded(recorded, failed, selection, logs)).orElse(checked);
     }
 
-    private CheckedHistory checkAsRecorded(History history, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
+    private CheckedHistory checkAsRecorded(History recorded, History history, CheckSelection selection, Map<String, Supplier<Stream<String>>> logs) {
         History main = HeldBackRequests.without(history);
-        List<CompletableFuture<CheckResult>> running = checks.stream()
-                .map(check -> CompletableFuture.supplyAsync(() -> run(check, check instanceof HeldBackRequests ? history : main), executor)).toList();
-        return CheckedHistory.of(history, main, checks, running.stream().map(CompletableFuture::join).toList(), notRun).explained(logs);
+        RunSearch.share(recorded, main);
+        List<Check> checks = selection.checks();
+        List<CheckResult> found = checks.stream()
+                .map(check -> CompletableFuture.supplyAsync(() -> run(check, check instanceof HeldBackRequests ? history : main), executor))
+                .toList().stream().map(CompletableFuture::join).toList();
+        List<CheckResult> standing = new ExcusedResults(main, () -> budget(main)).of(checks, found);
+        return CheckedHistory.of(history, main, checks, standing, selection.skipped()).explained(logs);
     }
 
     private Judgement compose(CheckedHistory checked, List<CheckResult> found, Map<String, Supplier<Stream<String>>> logs,
             Function<History, Judgement> judgeAgain) {
-        List<CheckResult> results = new ArrayList<>(found);
+        List<CheckResult> results = new ArrayList<>(UnknownOperations.addTo(found, checked.history()));
         if (checked.history().run().has(HistoryReader.CUT_OFF_LINE)) results.replaceAll(MissingEvidence::cutOff);
         // The certificate is UNKNOWN by itself, unless other checks have decided what its search gave up on.
         results.replaceAll(one -> one.check().equals(Certification.NAME) ? one : MissingEvidence.unlessDecided(one));

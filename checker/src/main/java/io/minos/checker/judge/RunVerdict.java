@@ -1,6 +1,5 @@
 package io.minos.checker.judge;
 
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -10,6 +9,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.events.RunEnd;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.RunClues;
 import io.minos.checker.internal.plan.ArrivalAccount;
@@ -102,7 +102,7 @@ final class RunVerdict {
 
     private Map<String, Object> facts(Map<String, Supplier<Stream<String>>> logs) {
         Map<String, Object> facts = new LinkedHashMap<>(run(history, checked.excused()));
-        if (checked.excusedCount() > 0) facts.put(ExcusingCheck.EXCUSED_COUNT, checked.excusedCount());
+        if (checked.excusedCount() > 0) facts.put(Excuse.EXCUSED_COUNT, checked.excusedCount());
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
         RunClues.addTo(facts, results, history, logs);
         PlayedEpisode.addFacts(history, facts);

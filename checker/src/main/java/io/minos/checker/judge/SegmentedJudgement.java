@@ -3,12 +3,12 @@ package io.minos.checker.judge;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.logs.RunClues;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.profile.StoreProfile;
@@ -206,9 +206,9 @@ public final class SegmentedJudgement {
             sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
             run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));
         }
-        if (judgement.run().get(ExcusingCheck.EXCUSED_COUNT) instanceof Number count) {
+        if (judgement.run().get(Excuse.EXCUSED_COUNT) instanceof Number count) {
             excusedCount += count.longValue();
-            run.put(ExcusingCheck.EXCUSED_COUNT, excusedCount);
+            run.put(Excuse.EXCUSED_COUNT, excusedCount);
         }
     }
 

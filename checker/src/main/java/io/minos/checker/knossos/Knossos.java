@@ -75,12 +75,10 @@ public final class Knossos implements Engine {
     }
 
     /**
-     * @throws IllegalArgumentException a span has a rank: Knossos knows nothing of ranks
      * @throws HarnessFailure if Knossos itself fails
      */
     @Override
     public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
-        if (spans.stream().anyMatch(span -> !span.rank().equals(Span.Rank.UNKNOWN))) throw new IllegalArgumentException("Ranks are for another engine");
         if (spans.isEmpty()) return new Finding.Linearizable(List.of(), 0);
         Bridge.Answer answer = answer(spans, model, budget);
         if (answer == null || answer.valid() == null) return new Finding.Undecided(0, (int) spans.stream().filter(span -> !span.optional()).count(), 0);

@@ -18,13 +18,11 @@ public final class Certificate {
         for (Span<A> span : spans) left.put(span.id(), span);
         List<A> actions = new ArrayList<>(order.size());
         long latestCall = Long.MIN_VALUE;
-        long highest = Long.MIN_VALUE;
         for (long id : order) {
             Span<A> span = left.remove(id);
             // Whoever was called after this one had returned may not come before it.
-            if (span == null || span.returned() < latestCall || span.rank().high() < highest) return false;
+            if (span == null || span.returned() < latestCall) return false;
             latestCall = Math.max(latestCall, span.invoked());
-            highest = Math.max(highest, span.rank().low());
             actions.add(span.action());
         }
         return left.values().stream().allMatch(Span::optional) && model.allows(actions);

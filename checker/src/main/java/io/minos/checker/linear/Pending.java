@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /**
  * Which actions are not placed yet, and which of them may come next. Calls and returns of the definite actions are entries of
  * one list in order of time; an action may come next while its call lies before the first return in the list (else whoever
- * returned should have come before), and while no unplaced definite action has to come earlier by its rank. Placing takes an
+ * returned should have come before). Placing takes an
  * action's entries out of the list, taking back puts them in again where they were: strictly last in, first out.
  *
  * <p>Entries of the two lists: call {@code i}, return {@code definite + i}, the head {@code 2 * definite}; then the optional
@@ -25,16 +25,11 @@ final class Pending {
     private final int optionalHead;
     private long[] invoked = {};
     private long[] returned = {};
-    private long[] low = {};
-    private long[] high = {};
     private int[] next = {};
     private int[] prev = {};
-    private int[] byHigh = {};
-    private int[] placeInHigh = {};
     /** The equal optional action invoked just before, which has to be used first. */
     private int[] equalBefore = {};
     private final long[] placed;
-    private int lowestHigh;
     private int definitePlaced;
 
     Pending(List<? extends Span<?>> spans) {
@@ -50,10 +45,7 @@ final class Pending {
         spans.sort(Comparator.<Span<A>, Boolean>comparing(Span::optional).thenComparingLong(Span::invoked));
         invoked = spans.stream().mapToLong(Span::invoked).toArray();
         returned = spans.stream().mapToLong(Span::returned).toArray();
-        low = spans.stream().mapToLong(span -> span.rank().low()).toArray();
-        high = spans.stream().mapToLong(span -> span.rank().high()).toArray();
         link(spans.size());
-        sortByHigh();
         findEquals(spans);
         return spans;
     }
@@ -79,19 +71,13 @@ final class Pending {
         return entry;
     }
 
-    private void sortByHigh() {
-        byHigh = IntStream.range(0, definite).boxed().sorted(Comparator.comparingLong(action -> high[action])).mapToInt(Integer::intValue).toArray();
-        placeInHigh = new int[definite];
-        for (int i = 0; i < definite; i++) placeInHigh[byHigh[i]] = i;
-    }
-
     private <A> void findEquals(List<Span<A>> spans) {
         equalBefore = new int[spans.size()];
         Arrays.fill(equalBefore, NONE);
         Map<Span<A>, Integer> last = new HashMap<>();
         for (int action = definite; action < spans.size(); action++) {
             Span<A> span = spans.get(action);
-            Integer before = last.put(new Span<>(0, 0, Span.NEVER, span.action(), span.rank()), action);
+            Integer before = last.put(new Span<>(0, 0, Span.NEVER, span.action()), action);
             if (before != null) equalBefore[action] = before;
         }
     }
@@ -109,7 +95,7 @@ final class Pending {
     int candidate(int from) {
         int entry = from;
         if (entry <= head) {
-            for (; entry < definite; entry = next[entry]) if (allowedByRank(entry)) return entry;
+            if (entry < definite) return entry;
             entry = next[optionalHead];
         }
         long bound = firstReturn();
@@ -117,7 +103,7 @@ final class Pending {
             int action = entry - optionalHead - 1 + definite;
             if (invoked[action] > bound) return NONE;
             boolean turn = equalBefore[action] == NONE || isPlaced(equalBefore[action]);
-            if (turn && allowedByRank(action)) return action;
+            if (turn) return action;
         }
         return NONE;
     }
@@ -134,7 +120,6 @@ final class Pending {
         if (optional(action)) return;
         unlink(definite + action);
         definitePlaced++;
-        while (lowestHigh < definite && isPlaced(byHigh[lowestHigh])) lowestHigh++;
     }
 
     void unplace(int action) {
@@ -142,7 +127,6 @@ final class Pending {
         if (!optional(action)) {
             relink(definite + action);
             definitePlaced--;
-            lowestHigh = Math.min(lowestHigh, placeInHigh[action]);
         }
         relink(call(action));
     }
@@ -180,15 +164,6 @@ final class Pending {
 
     int definite() {
         return definite;
-    }
-
-    private boolean allowedByRank(int action) {
-        return lowestHigh == definite || low[action] <= high[byHigh[lowestHigh]];
-    }
-
-    /** The unplaced definite action that has to come before {@code action} by its rank; NONE: it may come. */
-    int rankBlocker(int action) {
-        return allowedByRank(action) ? NONE : byHigh[lowestHigh];
     }
 
     /** Unplaced definite actions that may come next as far as time goes. */

@@ -109,10 +109,7 @@ final class WglSearch<S, A> {
         List<Finding.Blocked> blocked = new ArrayList<>();
         for (int action : pending.definiteWithinTime()) {
             Span<A> span = spans.get(action);
-            int before = pending.rankBlocker(action);
-            String why = before == Pending.NONE
-                    ? model.describeAction(span.action()) + " is impossible: " + model.describeObstacle(state, span.action())
-                    : model.describeAction(span.action()) + " has a higher revision than #" + spans.get(before).id() + " (" + model.describeAction(spans.get(before).action()) + "), which has not taken effect";
+            String why = model.describeAction(span.action()) + " is impossible: " + model.describeObstacle(state, span.action());
             blocked.add(new Finding.Blocked(span.id(), why));
         }
         return blocked;

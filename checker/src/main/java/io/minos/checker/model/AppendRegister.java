@@ -86,8 +86,4 @@ public final class AppendRegister implements Model<String, AppendRegister.Action
     }
 
     // The same as the default, but code that was compiled against 0.1.0 links to this signature.
-    @Override
-    public Action withoutRevisions(Action action) {
-        return action;
-    }
 }

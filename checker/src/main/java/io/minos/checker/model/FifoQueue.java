@@ -38,7 +38,7 @@ public final class FifoQueue implements Model<List<String>, FifoQueue.Action> {
             return List.copyOf(next);
         }
         Cell taken = ((Action.Dequeue) action).taken();
-        Cell first = state.isEmpty() ? Cell.MISSING : Cell.of(state.get(0));
+        Cell first = state.isEmpty() ? Cell.MISSING : new Cell(state.get(0));
         if (taken != null && !taken.equals(first)) return null;
         return state.isEmpty() ? state : List.copyOf(state.subList(1, state.size()));
     }
@@ -50,7 +50,7 @@ public final class FifoQueue implements Model<List<String>, FifoQueue.Action> {
             if (action instanceof Action.Enqueue enqueue) {
                 queue.add(enqueue.value());
             } else {
-                Cell first = new Cell(queue.poll(), 0);
+                Cell first = new Cell(queue.poll());
                 Cell taken = ((Action.Dequeue) action).taken();
                 if (taken != null && !taken.equals(first)) return false;
             }
@@ -91,8 +91,4 @@ public final class FifoQueue implements Model<List<String>, FifoQueue.Action> {
     }
 
     // The same as the default, but code that was compiled against 0.1.0 links to this signature.
-    @Override
-    public Action withoutRevisions(Action action) {
-        return action;
-    }
 }

@@ -159,8 +159,4 @@ public final class FiniteSet implements Model<SortedSet<String>, FiniteSet.Actio
     }
 
     // The same as the default, but code that was compiled against 0.1.0 links to this signature.
-    @Override
-    public Action withoutRevisions(Action action) {
-        return action;
-    }
 }

@@ -99,11 +99,6 @@ public final class MultiRegister implements Model<SortedMap<String, Cell>, Multi
     }
 
     @Override
-    public Action withoutRevisions(Action action) {
-        return new Action(action.parts().stream().map(part -> new Part(part.key(), register(part).withoutRevisions(part.action()))).toList());
-    }
-
-    @Override
     public String describe(SortedMap<String, Cell> state) {
         if (state.isEmpty()) return "every key is missing";
         return state.entrySet().stream().map(entry -> entry.getKey() + " is " + entry.getValue()).collect(Collectors.joining(", "));

@@ -104,8 +104,4 @@ public record Mutex(String name, boolean reentrant) implements Model<Mutex.State
     }
 
     // The same as the default, but code that was compiled against 0.1.0 links to this signature.
-    @Override
-    public Action withoutRevisions(Action action) {
-        return action;
-    }
 }

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One key of a key-value store: read, write, delete, compare-and-set. It starts missing. */
 public record Register(String key) implements Model<Cell, Register.Action> {
-    /** With its answer; revisions ({@code mod}) are 0 and answers null where they are not known. */
+    /** With its answer; answers are null where they are not known. */
     public sealed interface Action {
         record Read(Cell seen) implements Action {}
 
         /** @param prev what was there before */
-        record Write(String value, long mod, @Nullable Cell prev) implements Action {}
+        record Write(String value, @Nullable Cell prev) implements Action {}
 
         /** @param removed whether there was something to delete */
         record Delete(@Nullable Boolean removed, @Nullable Cell prev) implements Action {}
@@ -22,7 +22,7 @@ public record Register(String key) implements Model<Cell, Register.Action> {
          * @param succeeded null: not known; then it takes effect where it can
          * @param seen what was there instead
          */
-        record Cas(@Nullable String expect, String value, long mod, @Nullable Boolean succeeded, @Nullable Cell seen) implements Action {}
+        record Cas(@Nullable String expect, String value, @Nullable Boolean succeeded, @Nullable Cell seen) implements Action {}
     }
 
     @Override
@@ -32,8 +32,8 @@ public record Register(String key) implements Model<Cell, Register.Action> {
 
     @Override
     public @Nullable Cell step(Cell state, Action action) {
-        if (action instanceof Action.Read read) return state.agrees(read.seen()) ? state : null;
-        if (action instanceof Action.Write write) return fits(state, write.prev()) ? new Cell(write.value(), write.mod()) : null;
+        if (action instanceof Action.Read read) return state.equals(read.seen()) ? state : null;
+        if (action instanceof Action.Write write) return fits(state, write.prev()) ? new Cell(write.value()) : null;
         if (action instanceof Action.Delete delete) {
             boolean told = delete.removed() == null || delete.removed() != state.missing();
             return told && fits(state, delete.prev()) ? Cell.MISSING : null;
@@ -44,12 +44,12 @@ public record Register(String key) implements Model<Cell, Register.Action> {
     private static @Nullable Cell cas(Cell state, Action.Cas cas) {
         boolean matches = Objects.equals(state.value(), cas.expect());
         if (cas.succeeded() != null && cas.succeeded() != matches) return null;
-        if (matches) return new Cell(cas.value(), cas.mod());
+        if (matches) return new Cell(cas.value());
         return fits(state, cas.seen()) ? state : null;
     }
 
     private static boolean fits(Cell state, @Nullable Cell told) {
-        return told == null || state.agrees(told);
+        return told == null || state.equals(told);
     }
 
     @Override
@@ -80,7 +80,7 @@ public record Register(String key) implements Model<Cell, Register.Action> {
 
     @Override
     public @Nullable Cell always(Action action) {
-        if (action instanceof Action.Write write && write.prev() == null) return new Cell(write.value(), write.mod());
+        if (action instanceof Action.Write write && write.prev() == null) return new Cell(write.value());
         return action instanceof Action.Delete delete && delete.removed() == null && delete.prev() == null ? Cell.MISSING : null;
     }
 
@@ -106,31 +106,18 @@ public record Register(String key) implements Model<Cell, Register.Action> {
 
     @Override
     public @Nullable Action unanswered(Action action) {
-        if (action instanceof Action.Write write) return new Action.Write(write.value(), write.mod(), null);
+        if (action instanceof Action.Write write) return new Action.Write(write.value(), null);
         if (action instanceof Action.Delete delete && !Boolean.FALSE.equals(delete.removed())) return new Action.Delete(null, null);
-        if (action instanceof Action.Cas cas && !Boolean.FALSE.equals(cas.succeeded())) return new Action.Cas(cas.expect(), cas.value(), cas.mod(), null, null);
+        if (action instanceof Action.Cas cas && !Boolean.FALSE.equals(cas.succeeded())) return new Action.Cas(cas.expect(), cas.value(), null, null);
         return null;
     }
 
     @Override
     public List<Action> weaker(Action action) {
-        if (action instanceof Action.Write write && write.prev() != null) return List.of(new Action.Write(write.value(), write.mod(), null));
+        if (action instanceof Action.Write write && write.prev() != null) return List.of(new Action.Write(write.value(), null));
         if (action instanceof Action.Delete delete && delete.prev() != null) return List.of(new Action.Delete(delete.removed(), null));
-        if (action instanceof Action.Cas cas && cas.seen() != null) return List.of(new Action.Cas(cas.expect(), cas.value(), cas.mod(), cas.succeeded(), null));
+        if (action instanceof Action.Cas cas && cas.seen() != null) return List.of(new Action.Cas(cas.expect(), cas.value(), cas.succeeded(), null));
         return List.of();
-    }
-
-    @Override
-    public Action withoutRevisions(Action action) {
-        if (action instanceof Action.Read read) return new Action.Read(read.seen().withoutRevision());
-        if (action instanceof Action.Write write) return new Action.Write(write.value(), 0, forget(write.prev()));
-        if (action instanceof Action.Delete delete) return new Action.Delete(delete.removed(), forget(delete.prev()));
-        Action.Cas cas = (Action.Cas) action;
-        return new Action.Cas(cas.expect(), cas.value(), 0, cas.succeeded(), forget(cas.seen()));
-    }
-
-    private static @Nullable Cell forget(@Nullable Cell cell) {
-        return cell == null ? null : cell.withoutRevision();
     }
 
     @Override

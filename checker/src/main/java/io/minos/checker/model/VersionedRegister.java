@@ -100,8 +100,4 @@ public record VersionedRegister(String key) implements Model<VersionedRegister.S
     }
 
     // The same as the default, but code that was compiled against 0.1.0 links to this signature.
-    @Override
-    public Action withoutRevisions(Action action) {
-        return action;
-    }
 }

@@ -1,9 +1,7 @@
 package io.minos.checker.registry;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.history.F;
 import io.minos.checker.internal.weak.PrimaryCheck;
 import io.minos.checker.internal.weak.ReplicaReads;
 import io.minos.checker.workload.RequiredGuarantee;
@@ -29,10 +27,8 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         NEEDS_LOGS,
         /** It compares nodes with each other. */
         NEEDS_TWO_NODES,
-        /** It holds of any prefix of any set of keys, so it can judge the periods that no fault excuses. */
-        PER_PERIOD,
-        /** What it says of all keys it says of any set of them, up to their final reads. */
-        PER_KEY,
+        /** It compares the members' own states, so a fault outside the guarantees excuses a violation without a step. */
+        OF_MEMBERS,
         /** It judges the store's data, so a fault that the store's promises do not cover can excuse a violation. */
         EXCUSABLE,
         /** A lost write violates it, so any fault can excuse a violation if writes are not durable. */
@@ -76,15 +72,14 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
         return traits.contains(trait);
     }
 
-    /** Returns the check, which excuses violations where the store does not promise what it judges. */
+    /** Returns the check, which leaves the reads at replicas to a check of their own. */
     Check create(CheckContext context, Guarantees guarantees) {
         Check check = factory.apply(context);
-        if (!has(Trait.EXCUSABLE) && !has(Trait.VIOLATED_BY_LOSS)) return check;
-        if (guarantees.replicas().isPresent() && !name.equals(ReplicaReads.NAME)) check = new PrimaryCheck(check);
-        // A stream of a watch cannot be cut into periods.
-        ExcusingCheck.Scope scope = has(Trait.PER_PERIOD) && !operations.contains(F.WATCH) ? ExcusingCheck.Scope.ANY_PREFIX
-                : has(Trait.PER_KEY) ? ExcusingCheck.Scope.ANY_KEYS : ExcusingCheck.Scope.WHOLE_HISTORY;
-        return ExcusingCheck.around(check, scope, has(Trait.VIOLATED_BY_LOSS), guarantees);
+        return isExcusable() && guarantees.replicas().isPresent() && !name.equals(ReplicaReads.NAME) ? new PrimaryCheck(check) : check;
+    }
+
+    public boolean isExcusable() {
+        return has(Trait.EXCUSABLE) || has(Trait.VIOLATED_BY_LOSS) || has(Trait.OF_MEMBERS);
     }
 
     /** Returns why the check does not apply to a store with these guarantees; empty if it does. */

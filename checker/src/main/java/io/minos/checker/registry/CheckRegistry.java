@@ -4,8 +4,7 @@ import static io.minos.checker.registry.CheckDefinition.Trait.EXCUSABLE;
 import static io.minos.checker.registry.CheckDefinition.Trait.IMPLIED;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_LOGS;
 import static io.minos.checker.registry.CheckDefinition.Trait.NEEDS_TWO_NODES;
-import static io.minos.checker.registry.CheckDefinition.Trait.PER_KEY;
-import static io.minos.checker.registry.CheckDefinition.Trait.PER_PERIOD;
+import static io.minos.checker.registry.CheckDefinition.Trait.OF_MEMBERS;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED;
 import static io.minos.checker.registry.CheckDefinition.Trait.SIMULATED_IF_NAMED;
 import static io.minos.checker.registry.CheckDefinition.Trait.VIOLATED_BY_LOSS;
@@ -88,45 +87,45 @@ public final class CheckRegistry {
     private static final List<CheckDefinition> OF_ORDER = List.of(
             of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(AuthCall.CHANGE).needing(LINEARIZABLE),
             of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(ApiCall.RANGE).needing(STRICT),
-            of(new LinearizableRegister(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED)
+            of(new LinearizableRegister(), VIOLATED_BY_LOSS, SIMULATED)
                     .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
-            of(new LinearizableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.TXN).needing(STRICT),
-            of(new SerializableTxn(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT));
+            of(new LinearizableTxn(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TXN).needing(STRICT),
+            of(new SerializableTxn(), VIOLATED_BY_LOSS, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT));
 
     private static final List<CheckDefinition> OF_READS = List.of(
-            of(new DurableWrites(), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).needing(DURABLE),
-            of(new FreshReads(), EXCUSABLE, PER_PERIOD, SIMULATED, IMPLIED).judging(F.READ),
-            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
-            of(new WeakReads(Reads.READ_YOUR_WRITES), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED)
+            of(new DurableWrites(), EXCUSABLE, SIMULATED, IMPLIED).needing(DURABLE),
+            of(new FreshReads(), EXCUSABLE, SIMULATED, IMPLIED).judging(F.READ),
+            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
+            of(new WeakReads(Reads.READ_YOUR_WRITES), VIOLATED_BY_LOSS, SIMULATED, IMPLIED)
                     .judging(F.READ, F.ADD),
-            of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, PER_KEY, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
-            of(new Isolation(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED, IMPLIED).judging(F.TXN),
-            of(CheckRegistry::watch, VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).judging(F.WATCH));
+            of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
+            of(new Isolation(), VIOLATED_BY_LOSS, SIMULATED, IMPLIED).judging(F.TXN),
+            of(CheckRegistry::watch, VIOLATED_BY_LOSS, SIMULATED).judging(F.WATCH));
 
     private static final List<CheckDefinition> OF_CLUSTER = List.of(
-            of(CheckRegistry::replicaReads, EXCUSABLE, PER_PERIOD, IMPLIED),
-            of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
-            of(new BallastCheck(), EXCUSABLE, IMPLIED).judging(BallastWorkload.KIND),
-            of(new LongLivedKeys(), EXCUSABLE, IMPLIED).judging(F.SEGMENT_END).needing(LINEARIZABLE, DURABLE),
-            of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
-            of(new HashCheck(), EXCUSABLE, SIMULATED, NEEDS_TWO_NODES).judging(MaintenanceAction.HASH_KV),
-            of(new RevisionMonotonic(), VIOLATED_BY_LOSS, PER_PERIOD, SIMULATED).needing(LINEARIZABLE),
+            of(CheckRegistry::replicaReads, EXCUSABLE, IMPLIED),
+            of(new Durability(), EXCUSABLE, SIMULATED).needing(LINEARIZABLE, DURABLE),
+            of(new BallastCheck(), OF_MEMBERS, IMPLIED).judging(BallastWorkload.KIND),
+            of(new LongLivedKeys(), OF_MEMBERS, IMPLIED).judging(F.SEGMENT_END).needing(LINEARIZABLE, DURABLE),
+            of(CheckRegistry::convergence, OF_MEMBERS, SIMULATED, NEEDS_TWO_NODES),
+            of(new HashCheck(), OF_MEMBERS, SIMULATED, NEEDS_TWO_NODES).judging(MaintenanceAction.HASH_KV),
+            of(new RevisionMonotonic(), VIOLATED_BY_LOSS, SIMULATED).needing(LINEARIZABLE),
             of(new SerializableReads(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Sessions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
             of(new Compactions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
             of(new KeyVersions(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Responses(), SIMULATED, IMPLIED),
-            of(new Quota(), EXCUSABLE, SIMULATED).judging(F.ALARMS),
-            of(new Members(), EXCUSABLE, SIMULATED).judging(F.MEMBER_ADD),
+            of(new Quota(), OF_MEMBERS, SIMULATED).judging(F.ALARMS),
+            of(new Members(), OF_MEMBERS, SIMULATED).judging(F.MEMBER_ADD),
             of(new Backups()),
-            of(context -> new RaftLog(context.logs()), EXCUSABLE, NEEDS_LOGS),
+            of(context -> new RaftLog(context.logs()), OF_MEMBERS, NEEDS_LOGS),
             of(CheckRegistry::nodeLogs, NEEDS_LOGS),
             of(new AssertionCheck(), IMPLIED),
             of(new TestCommandsCheck(), IMPLIED),
             of(new InnerPromises(), SIMULATED),
             of(new HeldBackRequests(), IMPLIED).judging(ApiCall.RANGE).needing(STRICT),
             of(context -> new RecoveryCheck(context.logs()), IMPLIED),
-            of(new StuckKeys(), EXCUSABLE, IMPLIED).judging(VanishingWorkload.KIND),
+            of(new StuckKeys(), OF_MEMBERS, IMPLIED).judging(VanishingWorkload.KIND),
             of(new LeakCheck(), IMPLIED),
             of(new AvailabilityCheck(), SIMULATED),
             of(new FaultsEffective()),
@@ -167,7 +166,6 @@ public final class CheckRegistry {
     private static CheckDefinition defined(WorkloadDefinition.OwnCheck check, Set<WorkloadDefinition.Trait> stated) {
         Set<CheckDefinition.Trait> traits = EnumSet.of(VIOLATED_BY_LOSS);
         if (!stated.contains(WorkloadDefinition.Trait.NOT_SIMULATED)) traits.add(SIMULATED);
-        if (stated.contains(WorkloadDefinition.Trait.CHECKED_PER_PERIOD)) traits.add(PER_PERIOD);
         return of(context -> check.factory().apply(context.clockDrift()), traits.toArray(CheckDefinition.Trait[]::new))
                 .judging(check.operation()).needing(check.needs().toArray(RequiredGuarantee[]::new));
     }

@@ -20,6 +20,8 @@ public final class Shapes {
     /** A linearizable read is answered at an older revision than others had been told before it was asked for. */
     public static final String STALE_READ = "stale-read";
 
+    /** A response shows a value that no successful request wrote. */
+    public static final String FROM_NOWHERE = "from-nowhere";
     /** A transaction was refused because it reads a compacted or future revision or a forbidden key, and its writes took effect. */
     public static final String REFUSED_TXN_APPLIED = "refused-txn-applied";
     public static final String PROMOTED_BY_UPDATE = "promoted-by-update";
@@ -34,6 +36,10 @@ public final class Shapes {
     public static final String OPEN_ENDED_WATCH = "open-ended-watch";
     /** The keys of a lease were listed for a user who may not read them. */
     public static final String LISTED_LEASE_KEYS = "listed-lease-keys";
+    /** Enough writes are indeterminate for the revisions that no known write has, but they cannot have made them. */
+    public static final String UNEXPLAINED_REVISIONS = "unexplained-revisions";
+    /** A counter is outside the sums of the additions that were sent, so that no lost write explains it. */
+    public static final String NEVER_ADDED = "never-added";
 
     private Shapes() {}
 }

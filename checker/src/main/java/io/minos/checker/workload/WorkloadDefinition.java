@@ -45,8 +45,6 @@ public interface WorkloadDefinition {
         LARGE_VALUES,
         /** Deletions of single keys remove all that it leaves behind, so it can run in segments on any store. */
         PLAIN_KEYS,
-        /** Its checks hold of any prefix of a history, so they can judge the periods that no fault excuses. */
-        CHECKED_PER_PERIOD,
         /** Its checks judge real runs, and no simulations. */
         NOT_SIMULATED,
         /** Its check allows for writes that it is not shown, so Minos may probe a node with them. */

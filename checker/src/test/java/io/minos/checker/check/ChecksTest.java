@@ -58,12 +58,12 @@ public class ChecksTest {
             valid;             0 w x 1 | 0 w y 2 | 1 sr x - | 1 r x 1
             valid;             0 w x 1 @2 | 0 w x 2 @3 | 1 r x 2~3 @3
             revision-order;    (0 w x 1 @3 | (1 w x 2 @2 | 0) | 1) | 1 r x 2~2 @3
-            revision-order;    0 w x 1 @2 | 0 w x 2 @3 | 1 r x 2~4 @4
+            revision-order;    shared n1 | 0 w x 1 @2 | 0 w x 2 @3 | 1 r x 2~4 @4
             revision-order;    0 w x 1 @2 | 0 w x 2 @3 | 1 r x 2~3 @2
             revision-order;    0 w x 1 @3 | 0 w y 2 @4 | 1 w x 3 @2
             valid;             0 w x 1 @2 | 2? w x 2 | 1 w x 3 @4 | 1 r x 3~4 @4
             valid;             0 w x 1 @2 | (2 w x 2 | 1 r x 2~3 @3 | 1 w x 3 @4 | 1 r x 3~4 @4 | 2?
-            revision-order;    0 w x 1 @2 | (2 w x 2 | 1 w x 3 @4 | 1 r x 2~3 @5 | 2?
+            revision-order;    0 w x 1 @2 | (2 w x 2 | 1 w x 3 @4 | 1 r x 2~3 @4 | 2?
             valid;             shared n1 | 0 w x 1 @5 | 2? w x 2 | 1 r x 2~7 @9 | 1 w x 3 @30
             nonlinearizable;   shared n1 | 0 w x 1 @5 | 0 w x 2 @8 | 1 r x 1~5 @9
             nonlinearizable;   0 w x/1 1 | 0 final x/
@@ -86,7 +86,7 @@ public class ChecksTest {
             nonlinearizable;   0? txn w,x,1 w,y,1 | 1 txn r,x,1 | 1 txn r,y,-
             nonlinearizable;   0 txn w,x,1 | 0 w x 2 | 1 txn r,x,1
             valid;             0 txn w,x,1 w,y,1 @2 | 1 txn r,x,1~2 r,y,1~2 @2
-            revision-order;    0 txn w,x,1 w,y,1 @2 | 1 txn r,x,1~3 r,y,1~2 @3
+            revision-order;    shared n1 | 0 txn w,x,1 w,y,1 @2 | 1 txn r,x,1~3 r,y,1~2 @3
             valid;             (0 txn w,x,1 w,y,1 @2 | (1 txn r,x,1~2 d,z @2 | 0) | 1)
             nonlinearizable;   (0 txn r,x,- w,y,1 | (1 txn r,y,- w,x,1 | 0) | 1)
             unknown;           0 w x 1
@@ -393,7 +393,7 @@ public class ChecksTest {
         String line = "nodes n1 | fault f1 kill n1 | healed f1 true | 0 w x 1 @2 | 0 r x 1~2 @2 | 0 final * x=1~2 @2";
         assertThat(reason(new FaultsEffective(), line)).isEqualTo("1 fault, with evidence");
         assertThat(reason(new Durability(), line)).isEqualTo("1 key with acknowledged changes, none lost in 1 final read");
-        assertThat(reason(new LinearizableRegister(), line)).isEqualTo("3 operations in 1 group, each linearizable");
+        assertThat(reason(new LinearizableRegister(), line)).isEqualTo("3 operations on 1 key, linearizable");
         assertThat(reason(new FaultsEffective(), line + " | fault f2 kill n1 | healed f2 true")).isEqualTo("2 faults, each with evidence");
     }
 

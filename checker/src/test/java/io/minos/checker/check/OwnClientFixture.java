@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.linear.Budget;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Writes a history as a user's own client would, and runs the checks that it selects. */
 abstract class OwnClientFixture {
@@ -99,8 +101,8 @@ abstract class OwnClientFixture {
 
     List<CheckResult> notValid() {
         History history = history();
-        return CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
-                .map(check -> check.check(history, Budget.unlimited()))
+        return new Judge(Runnable::run, Duration.ofMinutes(5))
+                .judge(history, CheckSelection.forRun(history, CheckContext.NONE), Map.of()).checks().stream()
                 .filter(result -> result.verdict() != Verdict.VALID).toList();
     }
 }

@@ -6,6 +6,7 @@ import io.minos.checker.internal.workload.counter.CounterCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import org.junit.jupiter.api.Test;
@@ -94,14 +95,22 @@ class OwnClientHistoriesTest extends OwnClientFixture {
     }
 
     @Test
-    void a_history_of_mostly_misspelled_operations_is_unknown() {
+    void a_misspelled_operation_makes_a_history_unknown() {
         writeAndRead();
-        ok("Read", "'key':'a'", ",'kv':null");
-        ok("Read", "'key':'a'", ",'kv':null");
         assertThat(notValid()).isEmpty();
 
         ok("Read", "'key':'a'", ",'kv':null");
-        assertOnly("responses", Verdict.UNKNOWN, "kinds that Minos does not know: Read");
+        assertOnly("operations", Verdict.UNKNOWN, "no check knows 1 operation (Read)");
+    }
+
+    @Test
+    void an_unknown_operation_may_have_deleted_the_key_that_a_later_read_misses() {
+        writeAndRead();
+        ok("delete-range", "'prefix':''", "");
+        ok("read", "'key':'a'", ",'kv':null");
+
+        assertThat(notValid()).extracting(CheckResult::verdict).containsOnly(Verdict.UNKNOWN);
+        assertThat(notValid()).anyMatch(result -> result.reason().contains("(delete-range) may explain this"));
     }
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ class ViolationsTest {
         Anomaly stale = check(new LinearizableRegister(), "0 w x 1 @2 | 0 w x 2 @3 | 1 r x 1~2 @2").anomalies().get(0);
         assertThat(Objects.requireNonNull(stale.impossible())).satisfies(impossible -> {
             assertThat(impossible.operation()).isEqualTo(4);
-            assertThat(impossible.possible()).isEqualTo("revision 3 or later");
+            assertThat(impossible.possible()).isEqualTo("x is 2");
         });
     }
 

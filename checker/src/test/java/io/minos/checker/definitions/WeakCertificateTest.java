@@ -112,7 +112,7 @@ class WeakCertificateTest {
     /** Returns the step at which the verifier rejects a certificate; 0 if it names none. */
     private static int reach(ParsedHistory history, List<CertificateStep> steps) {
         try {
-            var certificate = new RunCertificate(history.fingerprint(), RunCertificate.Claim.EXACT, steps);
+            var certificate = new RunCertificate(history.fingerprint(), RunCertificate.Claim.WHOLE, steps);
             return Proof.verify(history, certificate, List.of()).isWhole() ? ACCEPTED : 0;
         } catch (Rejection e) {
             return e.getMessage().startsWith("step ") ? Integer.parseInt(e.getMessage().split("[ ,]", -1)[1]) : 0;

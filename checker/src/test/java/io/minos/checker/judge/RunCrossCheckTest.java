@@ -3,11 +3,11 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
@@ -135,7 +135,7 @@ class RunCrossCheckTest {
             return YES;
         }));
 
-        assertThat(given).hasSize(5).allMatch(span -> span.rank().equals(Span.Rank.UNKNOWN)).anyMatch(Span::optional);
+        assertThat(given).hasSize(5).anyMatch(Span::optional);
         assertThat(sentence(judgement))
                 .isEqualTo("Knossos judged 2 of 3 histories and agreed with Minos on each; 1 was too large.");
     }
@@ -170,7 +170,7 @@ class RunCrossCheckTest {
         Judgement byExcuse = judge(excused, Wgl::new);
 
         assertThat(registers(byLoss).lostWriteCount()).isOne();
-        assertThat(registers(byExcuse).facts()).containsKey(ExcusingCheck.EXCUSED);
+        assertThat(registers(byExcuse).facts()).containsKey(Excuse.EXCUSED);
         assertThat(List.of(byLoss, byExcuse)).allSatisfy(judgement -> {
             assertThat(registers(judgement).verdict()).isEqualTo(Verdict.VALID);
             assertThat(sentence(judgement)).isEqualTo("Knossos judged 2 of 2 histories and agreed with Minos on each.");

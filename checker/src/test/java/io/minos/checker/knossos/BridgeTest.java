@@ -47,8 +47,8 @@ class BridgeTest {
 
     @Test
     void the_operation_that_fits_no_order_is_named() {
-        List<Span<Action>> spans = List.of(new Span<>(0, 0, 1, new Action.Write("a", 0, null)),
-                new Span<>(1, 2, 3, new Action.Cas("a", "c", 0, false, null)));
+        List<Span<Action>> spans = List.of(new Span<>(0, 0, 1, new Action.Write("a", null)),
+                new Span<>(1, 2, 3, new Action.Cas("a", "c", false, null)));
 
         Finding finding = knossos.check(spans, REGISTER, Budget.unlimited());
 

@@ -1,7 +1,6 @@
 package io.minos.checker.knossos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.interop.EdnKv;
@@ -89,9 +88,9 @@ class KnossosTest {
 
     @Test
     void only_what_a_refused_cas_says_tells_these_two_apart() {
-        Span<Action> write = new Span<>(0, 0, 1, new Action.Write("a", 0, null));
-        assertThat(wgl.check(List.of(write, new Span<>(1, 2, 3, new Action.Cas("b", "c", 0, false, null))), REGISTER, seconds(120))).isInstanceOf(Finding.Linearizable.class);
-        Finding finding = wgl.check(List.of(write, new Span<>(1, 2, 3, new Action.Cas("a", "c", 0, false, null))), REGISTER, seconds(120));
+        Span<Action> write = new Span<>(0, 0, 1, new Action.Write("a", null));
+        assertThat(wgl.check(List.of(write, new Span<>(1, 2, 3, new Action.Cas("b", "c", false, null))), REGISTER, seconds(120))).isInstanceOf(Finding.Linearizable.class);
+        Finding finding = wgl.check(List.of(write, new Span<>(1, 2, 3, new Action.Cas("a", "c", false, null))), REGISTER, seconds(120));
         assertThat(((Finding.NotLinearizable) finding).blocked()).extracting(Finding.Blocked::id).containsExactly(1L);
     }
 
@@ -101,8 +100,8 @@ class KnossosTest {
     @EnumSource(Algorithm.class)
     void a_contradiction_beside_many_open_calls_is_told_at_once(Algorithm algorithm) {
         List<Span<Action>> spans = new ArrayList<>();
-        for (int i = 0; i < 11; i++) spans.add(new Span<>(i, i, Span.NEVER, new Action.Cas("no such value", "w" + i, 0, null, null)));
-        spans.add(new Span<>(20, 30, 40, new Action.Read(Cell.of("never written"))));
+        for (int i = 0; i < 11; i++) spans.add(new Span<>(i, i, Span.NEVER, new Action.Cas("no such value", "w" + i, null, null)));
+        spans.add(new Span<>(20, 30, 40, new Action.Read(new Cell("never written"))));
         assertThat(engine(algorithm).check(spans, REGISTER, seconds(5))).isInstanceOf(Finding.NotLinearizable.class);
     }
 
@@ -126,8 +125,8 @@ class KnossosTest {
 
     static List<Span<Action>> endless() {
         List<Span<Action>> spans = new ArrayList<>();
-        for (int i = 0; i < 40; i++) spans.add(new Span<>(i, i, 100 + i, new Action.Write("w" + i, 0, null)));
-        spans.add(new Span<>(50, 200, 201, new Action.Read(Cell.of("never written"))));
+        for (int i = 0; i < 40; i++) spans.add(new Span<>(i, i, 100 + i, new Action.Write("w" + i, null)));
+        spans.add(new Span<>(50, 200, 201, new Action.Read(new Cell("never written"))));
         return spans;
     }
 
@@ -155,16 +154,10 @@ class KnossosTest {
                     return method.invoke(REGISTER, arguments);
                 });
         List<Span<Action>> spans = new ArrayList<>();
-        for (int i = 0; i < 1000; i++) spans.add(new Span<>(i, 2 * i, 2 * i + 1, new Action.Write("w" + i, 0, null)));
+        for (int i = 0; i < 1000; i++) spans.add(new Span<>(i, 2 * i, 2 * i + 1, new Action.Write("w" + i, null)));
 
         assertThat(wgl.check(spans, counting, seconds(120))).isInstanceOf(Finding.Linearizable.class);
         assertThat(steps.get()).isBetween(1000L, 10_000L);
-    }
-
-    @Test
-    void ranks_are_refused() {
-        Span<Action> ranked = new Span<>(0, 0, 1, new Action.Write("a", 0, null), Span.Rank.of(2));
-        assertThatThrownBy(() -> wgl.check(List.of(ranked), REGISTER, seconds(1))).isInstanceOf(IllegalArgumentException.class);
     }
 
     private static Budget seconds(long seconds) {
@@ -186,9 +179,9 @@ class KnossosTest {
     private static Action action(RandomGenerator random, boolean optional) {
         String value = "v" + random.nextInt(3);
         return switch (random.nextInt(3)) {
-            case 0 -> optional ? new Action.Write(value, 0, null) : new Action.Read(random.nextInt(6) == 0 ? Cell.MISSING : Cell.of(value));
-            case 1 -> new Action.Write(value, 0, null);
-            default -> new Action.Cas(random.nextInt(6) == 0 ? null : "v" + random.nextInt(3), value, 0, optional ? null : (Boolean) random.nextBoolean(), null);
+            case 0 -> optional ? new Action.Write(value, null) : new Action.Read(random.nextInt(6) == 0 ? Cell.MISSING : new Cell(value));
+            case 1 -> new Action.Write(value, null);
+            default -> new Action.Cas(random.nextInt(6) == 0 ? null : "v" + random.nextInt(3), value, optional ? null : (Boolean) random.nextBoolean(), null);
         };
     }
 }

@@ -48,6 +48,6 @@ class LoadingTest {
     }
 
     private static Span<Action> read(long id, long invoked, long returned) {
-        return new Span<>(id, invoked, returned, new Action.Read(Cell.of("v" + id)));
+        return new Span<>(id, invoked, returned, new Action.Read(new Cell("v" + id)));
     }
 }

@@ -2,7 +2,6 @@ package io.minos.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.linear.Span.Rank;
 import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
@@ -26,15 +25,13 @@ final class Agreement {
         String which = name + ": " + spans;
         boolean expected = BruteForce.linearizable(spans, model);
         List<Span<A>> reduced = Reductions.apply(spans, model);
-        if (spans.stream().allMatch(span -> span.rank().equals(Rank.UNKNOWN))) {
-            for (Engine other : BY_VALUES) agrees(other, spans, reduced, model, expected, which);
-        }
+        for (Engine other : BY_VALUES) agrees(other, spans, reduced, model, expected, which);
         Finding plain = REFERENCE.check(spans, model, Budget.unlimited());
         Finding after = REFERENCE.check(reduced, model, Budget.unlimited());
         boolean groups = Partition.byKeys(reduced, model).stream().allMatch(group -> REFERENCE.check(group, model, Budget.unlimited()) instanceof Finding.Linearizable);
         assertThat(plain instanceof Finding.Linearizable).as("plain, " + which).isEqualTo(expected);
         assertThat(after instanceof Finding.Linearizable).as("reduced, " + which).isEqualTo(expected);
-        if (spans.stream().allMatch(span -> span.rank().equals(Rank.UNKNOWN))) assertThat(groups).as("partitioned, " + which).isEqualTo(expected);
+        assertThat(groups).as("partitioned, " + which).isEqualTo(expected);
         if (plain instanceof Finding.Linearizable linearizable) certify(spans, linearizable.order(), model, which);
         if (after instanceof Finding.NotLinearizable not && shrinks) {
             List<Span<A>> small = new Shrinker<>(REFERENCE, model, Budget.unlimited()).shrink(spans, not).spans();
@@ -96,26 +93,19 @@ final class Agreement {
         assertThat(Certificate.holds(order, spans, model)).as(which).isTrue();
     }
 
-    /** Random times, outcomes and ranks for so many actions. */
+    /** Random times and outcomes for so many actions. */
     static <A> List<Span<A>> history(RandomGenerator random, int size, Maker<A> maker) {
         List<Integer> times = new ArrayList<>();
         for (int i = 0; i < 2 * size; i++) times.add(i);
         List<Span<A>> spans = new ArrayList<>();
-        boolean ranked = random.nextInt(3) == 0;
         for (int i = 0; i < size; i++) {
             int one = times.remove(random.nextInt(times.size()));
             // Mostly short spans: else everything overlaps and anything goes.
             int other = times.remove(random.nextBoolean() ? random.nextInt(times.size()) : nearest(times, one));
             boolean optional = random.nextInt(4) == 0;
-            Rank rank = ranked && !optional && random.nextInt(3) > 0 ? rank(random, Math.min(one, other)) : Rank.UNKNOWN;
-            spans.add(new Span<>(i, Math.min(one, other), optional ? Span.NEVER : Math.max(one, other), maker.action(random, optional), rank));
+            spans.add(new Span<>(i, Math.min(one, other), optional ? Span.NEVER : Math.max(one, other), maker.action(random, optional)));
         }
         return spans;
-    }
-
-    private static Rank rank(RandomGenerator random, int around) {
-        long low = Math.max(0, around + random.nextInt(5) - 2);
-        return new Rank(low, low + random.nextInt(2));
     }
 
     private static int nearest(List<Integer> times, int time) {

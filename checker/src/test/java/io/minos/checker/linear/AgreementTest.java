@@ -69,12 +69,12 @@ class AgreementTest {
     private static Action changed(Span<Action> span, List<Span<Action>> spans, RandomGenerator random) {
         Cell other = cell(spans.get(random.nextInt(spans.size())).action());
         if (span.action() instanceof Action.Read) return new Action.Read(other);
-        if (span.action() instanceof Action.Cas cas && cas.succeeded() != null && random.nextBoolean()) return new Action.Cas(cas.expect(), cas.value(), 0, !cas.succeeded(), null);
-        return span.action() instanceof Action.Write && other.value() != null && random.nextInt(4) == 0 ? new Action.Write(other.value(), 0, null) : span.action();
+        if (span.action() instanceof Action.Cas cas && cas.succeeded() != null && random.nextBoolean()) return new Action.Cas(cas.expect(), cas.value(), !cas.succeeded(), null);
+        return span.action() instanceof Action.Write && other.value() != null && random.nextInt(4) == 0 ? new Action.Write(other.value(), null) : span.action();
     }
 
     private static Cell cell(Action action) {
         if (action instanceof Action.Read read) return read.seen();
-        return action instanceof Action.Write write ? Cell.of(write.value()) : Cell.MISSING;
+        return action instanceof Action.Write write ? new Cell(write.value()) : Cell.MISSING;
     }
 }

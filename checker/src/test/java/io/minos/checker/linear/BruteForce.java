@@ -44,7 +44,6 @@ final class BruteForce<S, A> {
             if (i == candidate || (placed & 1 << i) != 0) continue;
             Span<A> other = spans.get(i);
             if (other.returned() < spans.get(candidate).invoked()) return false;
-            if (!other.optional() && other.rank().high() < spans.get(candidate).rank().low()) return false;
         }
         return true;
     }

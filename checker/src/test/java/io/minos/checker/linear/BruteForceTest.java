@@ -70,16 +70,15 @@ class BruteForceTest {
 
     private static Cell cell(RandomGenerator random, int values) {
         int value = random.nextInt(values + 1);
-        return value == 0 ? Cell.MISSING : new Cell("v" + value, random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 0);
+        return value == 0 ? Cell.MISSING : new Cell("v" + value);
     }
 
     private static Action action(RandomGenerator random, int values, boolean optional) {
         String value = "v" + (1 + random.nextInt(values));
-        long mod = random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 0;
         Cell told = random.nextInt(3) == 0 && !optional ? cell(random, values) : null;
         return switch (random.nextInt(5)) {
-            case 0, 1 -> optional ? new Action.Write(value, mod, null) : new Action.Read(cell(random, values));
-            case 2 -> new Action.Write(value, mod, told);
+            case 0, 1 -> optional ? new Action.Write(value, null) : new Action.Read(cell(random, values));
+            case 2 -> new Action.Write(value, told);
             case 3 -> {
                 Boolean removed = optional || random.nextInt(3) == 0 ? null : (Boolean) random.nextBoolean();
                 yield new Action.Delete(removed, told);
@@ -87,7 +86,7 @@ class BruteForceTest {
             default -> {
                 Boolean succeeded = optional ? null : (Boolean) random.nextBoolean();
                 boolean refused = Boolean.FALSE.equals(succeeded);
-                yield new Action.Cas(cell(random, values).value(), value, refused ? 0 : mod, succeeded, refused && random.nextBoolean() ? cell(random, values) : null);
+                yield new Action.Cas(cell(random, values).value(), value, succeeded, refused && random.nextBoolean() ? cell(random, values) : null);
             }
         };
     }
@@ -96,10 +95,10 @@ class BruteForceTest {
     private static Action unique(RandomGenerator random, int[] unique, boolean optional) {
         String seen = "u" + random.nextInt(unique[0] + 2);
         return switch (random.nextInt(optional ? 3 : 6)) {
-            case 0 -> new Action.Write("u" + ++unique[0], 0, null);
+            case 0 -> new Action.Write("u" + ++unique[0], null);
             case 1 -> new Action.Delete(optional ? null : (Boolean) random.nextBoolean(), null);
-            case 2 -> new Action.Cas(random.nextInt(4) == 0 ? null : seen, "u" + ++unique[0], 0, optional ? null : (Boolean) random.nextBoolean(), null);
-            default -> new Action.Read(random.nextInt(4) == 0 ? Cell.MISSING : Cell.of(seen));
+            case 2 -> new Action.Cas(random.nextInt(4) == 0 ? null : seen, "u" + ++unique[0], optional ? null : (Boolean) random.nextBoolean(), null);
+            default -> new Action.Read(random.nextInt(4) == 0 ? Cell.MISSING : new Cell(seen));
         };
     }
 
@@ -110,8 +109,8 @@ class BruteForceTest {
             String key = "k" + random.nextInt(3);
             Action action = switch (random.nextInt(4)) {
                 case 0 -> new Action.Delete(null, null);
-                case 1, 2 -> optional ? new Action.Write("v" + random.nextInt(3), 0, null) : new Action.Read(cell(random, 2));
-                default -> new Action.Write("v" + random.nextInt(3), 0, null);
+                case 1, 2 -> optional ? new Action.Write("v" + random.nextInt(3), null) : new Action.Read(cell(random, 2));
+                default -> new Action.Write("v" + random.nextInt(3), null);
             };
             parts.add(new Part(key, action));
         }

@@ -2,7 +2,6 @@ package io.minos.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.linear.Span.Rank;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register.Action;
 import io.minos.checker.model.Register;
@@ -11,10 +10,10 @@ import org.junit.jupiter.api.Test;
 
 /** The verifier turns down every order that explains less than all. */
 final class CertificateTest {
-    private static final Span<Action> WRITE_A = new Span<>(1, 0, 4, new Action.Write("a", 0, null));
-    private static final Span<Action> WRITE_B = new Span<>(2, 2, 6, new Action.Write("b", 0, null));
-    private static final Span<Action> READ_B = new Span<>(3, 7, 8, new Action.Read(Cell.of("b")));
-    private static final Span<Action> PERHAPS_C = new Span<>(4, 1, Span.NEVER, new Action.Write("c", 0, null));
+    private static final Span<Action> WRITE_A = new Span<>(1, 0, 4, new Action.Write("a", null));
+    private static final Span<Action> WRITE_B = new Span<>(2, 2, 6, new Action.Write("b", null));
+    private static final Span<Action> READ_B = new Span<>(3, 7, 8, new Action.Read(new Cell("b")));
+    private static final Span<Action> PERHAPS_C = new Span<>(4, 1, Span.NEVER, new Action.Write("c", null));
     private static final List<Span<Action>> SPANS = List.of(WRITE_A, WRITE_B, READ_B, PERHAPS_C);
 
     private static boolean holds(Long... order) {
@@ -43,25 +42,17 @@ final class CertificateTest {
 
     @Test
     void who_returned_before_another_was_called_comes_before_it() {
-        Span<Action> early = new Span<>(1, 0, 1, new Action.Write("a", 0, null));
-        Span<Action> late = new Span<>(2, 2, 3, new Action.Write("b", 0, null));
+        Span<Action> early = new Span<>(1, 0, 1, new Action.Write("a", null));
+        Span<Action> late = new Span<>(2, 2, 3, new Action.Write("b", null));
         assertThat(Certificate.holds(List.of(1L, 2L), List.of(early, late), new Register("x"))).isTrue();
         assertThat(Certificate.holds(List.of(2L, 1L), List.of(early, late), new Register("x"))).isFalse();
     }
 
     @Test
-    void neither_comes_first_who_meet_at_one_moment_or_share_a_rank() {
-        Span<Action> early = new Span<>(1, 0, 2, new Action.Write("a", 0, null), Rank.of(4));
-        Span<Action> late = new Span<>(2, 2, 3, new Action.Write("b", 0, null), Rank.of(4));
+    void neither_comes_first_who_meet_at_one_moment() {
+        Span<Action> early = new Span<>(1, 0, 2, new Action.Write("a", null));
+        Span<Action> late = new Span<>(2, 2, 3, new Action.Write("b", null));
         assertThat(Certificate.holds(List.of(1L, 2L), List.of(early, late), new Register("x"))).isTrue();
         assertThat(Certificate.holds(List.of(2L, 1L), List.of(early, late), new Register("x"))).isTrue();
-    }
-
-    @Test
-    void ranks_are_kept() {
-        Span<Action> first = new Span<>(1, 0, 9, new Action.Write("a", 0, null), Rank.of(4));
-        Span<Action> second = new Span<>(2, 0, 9, new Action.Write("b", 0, null), Rank.of(6));
-        assertThat(Certificate.holds(List.of(1L, 2L), List.of(first, second), new Register("x"))).isTrue();
-        assertThat(Certificate.holds(List.of(2L, 1L), List.of(first, second), new Register("x"))).isFalse();
     }
 }

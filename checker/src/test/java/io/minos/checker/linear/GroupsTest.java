@@ -73,7 +73,7 @@ class GroupsTest {
         List<Group<Cell, Action>> groups = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             List<Span<Action>> spans = new ArrayList<>(sample(40, 3, i));
-            if (i % 3 == 0) spans.add(new Span<>(1_000, 1_000, 1_001, new Action.Read(Cell.of("never written"))));
+            if (i % 3 == 0) spans.add(new Span<>(1_000, 1_000, 1_001, new Action.Read(new Cell("never written"))));
             groups.add(new Group<>(spans, MODEL));
         }
         List<Finding> findings = new Groups(JustInTime.both(), Budget.unlimited(), crew(atOnce)).decide(groups);
@@ -151,9 +151,9 @@ class GroupsTest {
     /** Compare-and-sets in a ring, all at once, and a read of what none of them leaves: every order has to be tried. */
     private static List<Span<Action>> hard() {
         List<Span<Action>> spans = new ArrayList<>();
-        spans.add(new Span<>(0, 0, 1, new Action.Write("0", 0, null)));
-        for (int i = 0; i < 40; i++) spans.add(new Span<>(i + 1, 2 + i, 200 + i, new Action.Cas(String.valueOf(i % 5), String.valueOf((i * 3 + 1 + i / 5) % 5), 0, true, null)));
-        spans.add(new Span<>(99, 100, 199, new Action.Read(Cell.of("nobody's"))));
+        spans.add(new Span<>(0, 0, 1, new Action.Write("0", null)));
+        for (int i = 0; i < 40; i++) spans.add(new Span<>(i + 1, 2 + i, 200 + i, new Action.Cas(String.valueOf(i % 5), String.valueOf((i * 3 + 1 + i / 5) % 5), true, null)));
+        spans.add(new Span<>(99, 100, 199, new Action.Read(new Cell("nobody's"))));
         return spans;
     }
 }

@@ -15,11 +15,11 @@ class ReductionsTest {
     private static final Register MODEL = new Register("x");
 
     private static Span<Action> write(long id, long invoked, long returned, String value) {
-        return new Span<>(id, invoked, returned, new Action.Write(value, 0, null));
+        return new Span<>(id, invoked, returned, new Action.Write(value, null));
     }
 
     private static Span<Action> read(long id, long invoked, long returned, String value) {
-        return new Span<>(id, invoked, returned, new Action.Read(Cell.of(value)));
+        return new Span<>(id, invoked, returned, new Action.Read(new Cell(value)));
     }
 
     @SafeVarargs
@@ -34,14 +34,14 @@ class ReductionsTest {
 
     @Test
     void so_is_one_that_only_such_a_change_looks_at() {
-        Span<Action> perhapsCas = new Span<>(2, 3, Span.NEVER, new Action.Cas("b", "c", 0, null, null));
+        Span<Action> perhapsCas = new Span<>(2, 3, Span.NEVER, new Action.Cas("b", "c", null, null));
         assertThat(reduced(write(1, 2, Span.NEVER, "b"), perhapsCas, read(3, 4, 5, "a"))).extracting(Span::id).containsExactly(3L);
         assertThat(reduced(write(1, 2, Span.NEVER, "b"), perhapsCas, read(3, 4, 5, "c"))).extracting(Span::id).containsExactly(1L, 2L, 3L);
     }
 
     @Test
     void where_an_answer_only_says_what_was_not_there_nothing_is_left_out() {
-        Span<Action> refused = new Span<>(2, 4, 5, new Action.Cas("a", "c", 0, false, null));
+        Span<Action> refused = new Span<>(2, 4, 5, new Action.Cas("a", "c", false, null));
         assertThat(reduced(write(1, 2, Span.NEVER, "b"), refused)).extracting(Span::id).containsExactly(1L, 2L);
     }
 
@@ -75,7 +75,7 @@ class ReductionsTest {
     }
 
     private static Span<MultiRegister.Action> writes(long id, String... keys) {
-        List<Part> parts = List.of(keys).stream().map(key -> new Part(key, new Action.Write("1", 0, null))).toList();
+        List<Part> parts = List.of(keys).stream().map(key -> new Part(key, new Action.Write("1", null))).toList();
         return new Span<>(id, 10 * id, 10 * id + 5, new MultiRegister.Action(parts));
     }
 }

@@ -24,10 +24,10 @@ class ShrinkerTest {
     }
 
     private void lie() {
-        spans.add(new Span<>(1_000, end + 1, end + 2, new Action.Write("a", 0, null)));
-        spans.add(new Span<>(1_001, end + 3, end + 4, new Action.Write("b", 0, null)));
-        spans.add(new Span<>(1_002, end + 5, end + 6, new Action.Read(Cell.of("a"))));
-        for (int i = 0; i < 100; i++) spans.add(new Span<>(2_000 + i, end + 7 + 2 * i, end + 8 + 2 * i, new Action.Read(Cell.of("b"))));
+        spans.add(new Span<>(1_000, end + 1, end + 2, new Action.Write("a", null)));
+        spans.add(new Span<>(1_001, end + 3, end + 4, new Action.Write("b", null)));
+        spans.add(new Span<>(1_002, end + 5, end + 6, new Action.Read(new Cell("a"))));
+        for (int i = 0; i < 100; i++) spans.add(new Span<>(2_000 + i, end + 7 + 2 * i, end + 8 + 2 * i, new Action.Read(new Cell("b"))));
     }
 
     @Test
@@ -52,11 +52,11 @@ class ShrinkerTest {
     @Test
     void a_change_that_returns_after_the_contradiction_may_have_happened() {
         spans.clear();
-        spans.add(new Span<>(1, 0, 1, new Action.Write("a", 0, null)));
-        spans.add(new Span<>(2, 2, 100, new Action.Write("b", 0, null)));
-        spans.add(new Span<>(3, 3, 4, new Action.Read(Cell.of("b"))));
-        spans.add(new Span<>(4, 5, 6, new Action.Read(Cell.of("a"))));
-        spans.add(new Span<>(5, 101, 102, new Action.Read(Cell.of("a"))));
+        spans.add(new Span<>(1, 0, 1, new Action.Write("a", null)));
+        spans.add(new Span<>(2, 2, 100, new Action.Write("b", null)));
+        spans.add(new Span<>(3, 3, 4, new Action.Read(new Cell("b"))));
+        spans.add(new Span<>(4, 5, 6, new Action.Read(new Cell("a"))));
+        spans.add(new Span<>(5, 101, 102, new Action.Read(new Cell("a"))));
         Counterexample<Action> small = shrunk(Budget.unlimited());
         assertThat(small.spans()).extracting(Span::id).contains(2L, 4L).doesNotContain(5L);
         assertThat(small.finding().blocked()).extracting(Finding.Blocked::id).contains(4L);

@@ -20,11 +20,11 @@ class WglTest {
     private static final Register MODEL = new Register("x");
 
     private static Span<Action> write(long id, long invoked, long returned, String value) {
-        return new Span<>(id, invoked, returned, new Action.Write(value, 0, null));
+        return new Span<>(id, invoked, returned, new Action.Write(value, null));
     }
 
     private static Span<Action> read(long id, long invoked, long returned, String value) {
-        return new Span<>(id, invoked, returned, new Action.Read(Cell.of(value)));
+        return new Span<>(id, invoked, returned, new Action.Read(new Cell(value)));
     }
 
     private static Finding check(List<Span<Action>> spans) {
@@ -65,16 +65,6 @@ class WglTest {
         for (int i = 0; i < 7; i++) spans.add(write(i, i, 10 + i, "v" + i));
         spans.add(read(9, 20, 21, "c"));
         assertThat(check(spans)).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> assertThat(found.states()).hasSize(5).doesNotHaveDuplicates());
-    }
-
-    @Test
-    void who_waits_for_a_lower_revision_is_told_with_the_one_it_waits_for() {
-        Span<Action> early = new Span<>(1, 0, 1, new Action.Write("a", 0, null), Span.Rank.of(6));
-        Span<Action> late = new Span<>(2, 2, 3, new Action.Write("b", 0, null), Span.Rank.of(4));
-        assertThat(check(List.of(early, late))).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> {
-            assertThat(found.prefix()).isEmpty();
-            assertThat(found.blocked()).containsExactly(new Blocked(1, "write x=a has a higher revision than #2 (write x=b), which has not taken effect"));
-        });
     }
 
     @Test

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.Check;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Coverage;
 import io.minos.checker.check.Guarantees.Reads;
@@ -17,8 +15,9 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.history.ObjectAction;
+import io.minos.checker.internal.excuse.Excuse;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.judge.Judge;
-import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -29,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -237,8 +237,8 @@ class PromisesTest {
             nonlinearizable; 0 w x 1 | fault f2 kill n1 | healed f2 true | 0 r x -
             # a request that the fault interrupts is indeterminate before it
             VALID;           0 w z 1 | (0 w x 1 | 1 r x 1 | CUT | 0) | 1 r x -
-            # nothing is left to judge
-            UNKNOWN;         CUT | 0 w x 1 | 0 r x -
+            # within the window, the certificate names the loss
+            VALID;           CUT | 0 w x 1 | 0 r x -
             """)
     void an_uncovered_fault_excuses_only_what_it_can_have_caused(String expected, String history) {
         String cut = history.replace("CUT", "fault f1 power-cut n1 | healed f1 true")
@@ -272,11 +272,9 @@ class PromisesTest {
         Judgement judgement = judged(linearizable(true, "power-cut"), cut + "8:n1 final x | 9:n2 final x");
 
         assertThat(judgement.checks()).noneMatch(check -> check.verdict() == Verdict.INVALID);
-        assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("durable-writes: 1 violation "
-                + "excused; the first came after fault f1 (power-cut of n1), which the guarantees do not cover: "
-                + "A lost write");
-        assertThat(judgement.skipped()).filteredOn(skipped -> skipped.check().equals("durable-writes")).singleElement()
-                .satisfies(skipped -> assertThat(skipped.excuses()).singleElement().asString().contains("fault=f1"));
+        assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString())
+                .contains("linearizable-register: 1 lost write excused, under faults that the guarantees do not cover");
+        assertThat(result(judgement, "certificate").facts().get("steps")).isEqualTo(Map.of("lost-write", 1L));
         assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7")).isEqualTo("unwritten");
     }
 
@@ -286,7 +284,7 @@ class PromisesTest {
         String cut = "0 w x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | 0 w y 1 | ";
         String diverged = cut + "8:n1 sfinal * x=1 y=1 | 9:n2 sfinal *";
 
-        assertThat(result(judged(promises, cut + "0 r x - | 0 r y -"), "linearizable-register").facts()).containsKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, cut + "0 r x - | 0 r x 1 | 0 r y -"), "linearizable-register").facts()).containsKey(Ruling.ALSO_UNKNOWN);
         assertThat(result(judged(promises, cut + "0 r y -"), "linearizable-register").facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
         assertThat(result(judged(promises, diverged), "convergence").facts()).containsKey(Ruling.ALSO_UNKNOWN);
         assertThat(result(judged(promises, diverged + " x=1"), "convergence").facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
@@ -313,9 +311,9 @@ class PromisesTest {
             }
         }
 
-        assertThat(excusing(promises, 3).check(History.of(events), Budget.unlimited()).facts())
-                .containsKey(ExcusingCheck.WHOLLY_EXCUSED);
-        assertThat(excusing(promises, 5).check(History.of(events), Budget.unlimited()).verdict())
+        assertThat(excusing(History.of(events), 3).facts())
+                .containsKey(Excuse.WHOLLY_EXCUSED);
+        assertThat(excusing(History.of(events), 5).verdict())
                 .isEqualTo(Verdict.INVALID);
     }
 
@@ -325,9 +323,9 @@ class PromisesTest {
         History history = History.of(events(promises,
                 "0 w b/old 1 | fault f1 power-cut n1 | healed f1 true | +5000 | 0 w b/new 1 | 0 w c/new 1 | 0 range b/ b/new=1 | 0 range c/ c/new=1"));
 
-        assertThat(excusing(promises, history.operations().get(3).index()).check(history, Budget.unlimited()).facts())
-                .containsKey(ExcusingCheck.WHOLLY_EXCUSED);
-        assertThat(excusing(promises, history.operations().get(4).index()).check(history, Budget.unlimited()).verdict())
+        assertThat(excusing(history, history.operations().get(3).index()).facts())
+                .containsKey(Excuse.WHOLLY_EXCUSED);
+        assertThat(excusing(history, history.operations().get(4).index()).verdict())
                 .isEqualTo(Verdict.INVALID);
     }
 
@@ -339,9 +337,9 @@ class PromisesTest {
         long[] blamed = new long[50];
         Arrays.fill(blamed, history.operations().get(0).index());
 
-        assertThat(excusing(promises, blamed).check(history, Budget.unlimited()).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(excusing(history, blamed).verdict()).isEqualTo(Verdict.VALID);
         blamed[40] = history.operations().get(1).index();
-        assertThat(excusing(promises, blamed).check(history, Budget.unlimited()).anomalies())
+        assertThat(excusing(history, blamed).anomalies())
                 .map(Anomaly::operations).containsExactly(List.of(blamed[40]));
     }
 
@@ -349,21 +347,19 @@ class PromisesTest {
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   0 w x 1 | KILL | 0 r x -
             VALID;   1? w x 1 | KILL | 0 r x -
-            INVALID; 0 r x - | KILL | 0 r x -
-            INVALID; 0 w y 1 | 0 r x - | 0! w x 1 | KILL | 0 r x -
+            INVALID; 0 w y 1 | 0 r x - | 0! w x 1 | KILL | 0 r x 1
             INVALID; 0 w y 1 | 0 r x - | KILL | 0 w x 1 | 0 r x -
             # The loss of any write sets the revision back.
             VALID;   0 w y 1 @2 | 0 r x - @2 | KILL | 0 r x - @1
-            VALID;   0 grant 7 60 | KILL | 0 revoke 7
-            INVALID; 0 grant 7 60 | KILL | 0 grant 8 60 | 0 revoke 8
+            VALID;   0 grant 7 60 | KILL | 0 alive 7 0
+            INVALID; 0 grant 7 60 | KILL | 0 grant 8 60 | 0 alive 8 0
             """)
     void a_loss_excuses_only_if_there_was_a_change_to_lose(Verdict expected, String line) {
         Guarantees promises = linearizable(false);
-        History history =
-                History.of(events(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true | +2000")));
-        long last = history.operations().get(history.operations().size() - 1).index();
 
-        assertThat(excusing(promises, last).check(history, Budget.unlimited()).verdict()).isEqualTo(expected);
+        Judgement judgement = judged(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true | +2000"));
+
+        assertThat(judgement.verdict() == Verdict.INVALID).as(judgement.reason()).isEqualTo(expected == Verdict.INVALID);
     }
 
     @ParameterizedTest
@@ -389,24 +385,11 @@ class PromisesTest {
         assertThat(outcome(promises, "responses", history)).isEqualTo(expected);
     }
 
-    /** Returns a check that blames each of these operations, behind the excuses of the promises. */
-    private static Check excusing(Guarantees promises, long... operations) {
-        return ExcusingCheck.around(new Check() {
-            @Override
-            public String name() {
-                return "counter";
-            }
-
-            @Override
-            public CheckResult check(History history, Budget budget) {
-                Ruling ruling = new Ruling(name(), "", history);
-                for (long operation : operations) {
-                    history.operation(operation).ifPresent(read ->
-                            ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of()));
-                }
-                return ruling.result("");
-            }
-        }, ExcusingCheck.Scope.WHOLE_HISTORY, true, promises);
+    /** Blames each of these operations, and returns what is left of that beyond the reach of the faults. */
+    private static CheckResult excusing(History history, long... operations) {
+        Ruling ruling = new Ruling("counter", "", history);
+        for (long operation : operations) ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+        return ViolationExcuses.of(history).applyTo(ruling.result(""), true, () -> ViolationExcuses.Steps.NOT_NEEDED);
     }
 
     @Test

@@ -177,11 +177,11 @@ final class UnexcusedViolationsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void an_anomaly_of_lists_stands_after_many_excused_ones_of_its_kind(boolean cycle) {
+    void an_anomaly_of_lists_stands_after_many_that_a_fault_may_have_caused(boolean cycle) {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
         for (int key = 0; key <= 30; key++) {
             if (key == 30) {
-                assertThat(result("list-append")).isEmpty();
+                assertThat(result("list-append").orElseThrow().verdict()).isEqualTo(Verdict.UNKNOWN);
                 nanos += 5 * SECOND;
             }
             if (cycle) {
@@ -207,7 +207,7 @@ final class UnexcusedViolationsTest {
     }
 
     @Test
-    void more_anomalies_than_can_be_compared_with_the_faults_are_unknown() {
+    void anomalies_of_lists_that_a_fault_may_have_caused_are_unknown() {
         afterPowerCut(ConsistencyModel.SERIALIZABLE, "");
         for (int key = 0; key <= 10_000; key++) {
             duplicate("l" + key);
@@ -215,7 +215,7 @@ final class UnexcusedViolationsTest {
 
         assertThat(result("list-append")).hasValueSatisfying(result -> {
             assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-            assertThat(result.reason()).contains("only the first 10000 anomalies");
+            assertThat(result.reason()).contains("no step of a certificate explains");
         });
     }
 

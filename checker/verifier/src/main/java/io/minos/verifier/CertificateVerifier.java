@@ -40,7 +40,7 @@ final class CertificateVerifier {
         for (String argument : arguments) {
             String step = argument.startsWith(ACCEPT) ? argument.substring(ACCEPT.length()) : "";
             Optional<Deviation> bug = Deviation.named(step);
-            if (bug.isPresent()) accepted.add(new AcceptedBug(bug.get(), false));
+            if (bug.isPresent()) accepted.add(AcceptedBug.always(bug.get()));
             else directories.add(argument);
         }
         if (directories.size() != 1 || directories.get(0).startsWith("-")) {
@@ -78,7 +78,12 @@ final class CertificateVerifier {
         }
         try (JsonLines lines = JsonLines.open(history, "the history")) {
             ParsedHistory parsed = HistoryParser.parse(lines);
-            Proof proof = Proof.verify(parsed, CertificateFile.read(certificate, parsed), accepted);
+            Proof proof = CertificateFile.verify(certificate, parsed, accepted).orElse(null);
+            if (proof == null) {
+                out.println("NOT PROVED " + directory + ": its certificate is of version 1, and does not explain all"
+                        + " that is replayed now; 'minos recheck' writes a new one.");
+                return NOT_PROVED;
+            }
             boolean isProved = proof.isWhole() && proof.replayed() > 0;
             out.println((isProved ? "PROVED " : "PROVED IN PART ") + directory + ": "
                     + proof.describe(Integer.MAX_VALUE) + ".");

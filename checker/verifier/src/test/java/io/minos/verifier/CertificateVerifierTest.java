@@ -59,7 +59,7 @@ class CertificateVerifierTest {
 
     private void store(String history, String header, String steps) throws IOException {
         try (JsonLines lines = JsonLines.open(Files.writeString(run.resolve("history.jsonl"), history), "the history")) {
-            Files.writeString(certificate(), ("{'certificateVersion':1,'history':'" + HistoryParser.parse(lines).fingerprint() + "','steps':"
+            Files.writeString(certificate(), ("{'certificateVersion':2,'history':'" + HistoryParser.parse(lines).fingerprint() + "','steps':"
                     + steps.split(" ", -1).length + header + "}\n" + steps.replace(' ', '\n') + "\n").replace('\'', '"'));
         }
     }
@@ -103,20 +103,31 @@ class CertificateVerifierTest {
 
     @Test
     void a_loss_needs_guarantees_or_a_caller_that_allow_it() throws IOException {
-        store(LOSSY.formatted(false), ",'exact':false", LOSS);
+        store(LOSSY.formatted(false), "", LOSS);
         assertSays(0, "with the allowed steps 1 lost-write");
 
-        store(LOSSY.formatted(true), ",'exact':false", LOSS);
-        assertSays(1, "no deviation is allowed");
+        store(LOSSY.formatted(true), "", LOSS);
+        assertSays(1, "line 3 allows no lost-write");
         assertSays(1, "line 3 allows no lost-write", "--accept=stale-read");
 
-        store(LOSSY.formatted(true), ",'exact':false", LOSS.replace("'fault':3", "'fault':0"));
+        store(LOSSY.formatted(true), "", LOSS.replace("'fault':3", "'fault':0"));
         assertSays(0, "1 lost-write", "--accept=lost-write");
     }
 
     @Test
+    void a_certificate_of_version_1_proves_what_it_did_or_asks_for_a_recheck() throws IOException {
+        store(LOSSY.formatted(false), ",'exact':false", LOSS);
+        Files.writeString(certificate(), Files.readString(certificate()).replace("Version\":2", "Version\":1"));
+        assertSays(0, "with the allowed steps 1 lost-write");
+
+        store(LEASED, ",'exact':false", "{'advance':6} 5 6");
+        Files.writeString(certificate(), Files.readString(certificate()).replace("Version\":2", "Version\":1"));
+        assertSays(2, "'minos recheck' writes a new one");
+    }
+
+    @Test
     void a_write_after_the_window_of_the_fault_cannot_be_lost() throws IOException {
-        store(LOSSY.formatted(false), ",'exact':false", LOSS + " {'deviation':'lost-write','operation':7,'fault':3,'step':4}");
+        store(LOSSY.formatted(false), "", LOSS + " {'deviation':'lost-write','operation':7,'fault':3,'step':4}");
 
         assertSays(1, "line 3 allows no lost-write in that operation");
     }

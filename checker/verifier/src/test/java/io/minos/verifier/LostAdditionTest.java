@@ -21,7 +21,6 @@ import io.minos.verifier.internal.replay.Proof;
 import io.minos.verifier.internal.replay.RunCertificate;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +38,8 @@ class LostAdditionTest {
         Stream.Builder<CertificateStep> steps = Stream.builder();
         steps.add(new Perform(1)).add(new Perform(3));
         for (int step : lostSteps) steps.add(new Deviate(Deviation.LOST_WRITE, 1, 0, step));
-        return Proof.verify(history, new RunCertificate("", new RunCertificate.Claim(false, Set.of(), Set.of()),
-                steps.add(new Perform(5)).build().toList()), List.of(new AcceptedBug(Deviation.LOST_WRITE, false)));
+        return Proof.verify(history, new RunCertificate("", RunCertificate.Claim.WHOLE,
+                steps.add(new Perform(5)).build().toList()), List.of(AcceptedBug.always(Deviation.LOST_WRITE)));
     }
 
     @Test

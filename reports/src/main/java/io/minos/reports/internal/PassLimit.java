@@ -1,6 +1,6 @@
 package io.minos.reports.internal;
 
-import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
@@ -53,7 +53,7 @@ public record PassLimit(String text, String topic) {
     }
 
     private static String excusedViolations(Judgement judgement) {
-        if (judgement.run().get(ExcusingCheck.EXCUSED_COUNT) instanceof Number count) {
+        if (judgement.run().get(Excuse.EXCUSED_COUNT) instanceof Number count) {
             return " These guarantees excuse " + Units.count(count.longValue(), "violation") + ".";
         }
         // Older results do not have the number.

@@ -33,6 +33,7 @@ public final class AnomalyText {
 
     /** A write that is repeated at any later time explains almost any history, so it is not worth a mention. */
     private static final Map<String, String> RIVALS = Map.of("stale-read", "reads had been stale",
+            "dirty-read", "reads had shown writes that were later undone",
             "lost-write", "acknowledged writes had been lost", "failed-write-applied", "failed writes had taken effect",
             "lost-update", "a compare-and-set had not been atomic", "duplicate-write", "writes had taken effect twice");
 

@@ -109,11 +109,11 @@ class PageCountsTest {
 
     private void workloads() {
         RawHistory possible = history.type("ok|info").serializable(false);
-        claim("linearizable.register\\D*# operations in # groups",
+        claim("linearizable.register\\D*# operations on # keys",
                 possible.f("read|write|cas|delete|final-read").area("r|c|m|p").count(),
                 possible.f("read|write|cas|delete").area("r|c|m|p").distinct("/value/key"));
         RawHistory txns = possible.f("txn|guarded-txn|final-read").area("b|e|f|n|t");
-        claim("linearizable.txn\\D*# operations in # groups", txns.count(),
+        claim("linearizable.txn\\D*# operations on # keys", txns.count(),
                 atMost(txns.elements("/value/ops").distinct("/1")));
         claim("# transactions and # dependencies", txns.type("ok").count(),
                 atMost(3 * txns.elements("/value/ops").count()));

@@ -26,13 +26,11 @@ public record CertificateTiming(long readNanos, long searchNanos, long replayNan
             history = HistoryParser.parse(lines);
         }
         long read = System.nanoTime();
-        var allowances = new Allowances(history, List.of());
-        SearchResult result = CertificateSearch.search(new ReplayScope(history, allowances, RunCertificate.Claim.EXACT),
-                allowances,
+        SearchResult result = CertificateSearch.search(new ReplayScope(history, RunCertificate.Claim.WHOLE, Allowances.NONE),
                 new Budget(System::nanoTime, Duration.ofMinutes(10).toNanos(), WORDS_MAX), Long.MAX_VALUE);
         long searched = System.nanoTime();
         boolean isProved = result instanceof SearchResult.Found found
-                && Proof.verify(history, new RunCertificate(history.fingerprint(), RunCertificate.Claim.EXACT,
+                && Proof.verify(history, new RunCertificate(history.fingerprint(), RunCertificate.Claim.WHOLE,
                 found.steps()), List.of()).isWhole();
         return new CertificateTiming(read - start, searched - read, System.nanoTime() - searched, isProved);
     }

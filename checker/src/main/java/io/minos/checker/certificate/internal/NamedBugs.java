@@ -1,8 +1,10 @@
 package io.minos.checker.certificate.internal;
 
+import io.minos.checker.certificate.DeadEnd;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.profile.BugDescription;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.relaxation.FaultPeriods;
 import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.verdict.Anomaly;
@@ -17,7 +19,6 @@ import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
 import io.minos.verifier.internal.replay.Deviation;
-import io.minos.verifier.internal.store.Cell;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -42,21 +43,25 @@ final class NamedBugs {
             "watch", Set.of(OperationFamily.WATCHES),
             "lease", Set.of(OperationFamily.LEASES, OperationFamily.LOCKS),
             "lock", Set.of(OperationFamily.LEASES, OperationFamily.LOCKS),
+            "election", Set.of(OperationFamily.ELECTIONS, OperationFamily.LEASES, OperationFamily.LOCKS),
+            "lock-service", Set.of(OperationFamily.ELECTIONS, OperationFamily.LEASES, OperationFamily.LOCKS),
             "api", Set.of(OperationFamily.API),
             "auth", Set.of(OperationFamily.API));
     /** The checks that say nothing about the responses that the verifier replays. */
     private static final Set<String> UNRELATED = Set.of("node-logs", "recovery", "availability", "leaks", "assertions",
-            "test-commands", "held-back-requests", "membership", "stuck-keys", "election", "lock-service");
+            "test-commands", "held-back-requests", "membership", "stuck-keys");
 
     private final Map<String, AcceptedBug> stepsOfKnownBugs = new HashMap<>();
+    private final FaultPeriods periods;
     private List<CheckResult> results;
 
-    NamedBugs(List<CheckResult> results, History history) {
+    NamedBugs(List<CheckResult> results, History history, ParsedHistory parsed) {
         this.results = results;
+        periods = new FaultPeriods(history);
         if (anomalies(result -> true).allMatch(anomaly -> anomaly.looksLike() == null)) return;
         for (BugDescription bug : StoreProfile.of(history).currentBugs(history.run().path("target").asText())) {
             bug.step().ifPresent(step -> stepsOfKnownBugs.put(bug.bug().name(),
-                    new AcceptedBug(step, bug.after().isPresent())));
+                    bug.after().isPresent() ? AcceptedBug.whenDisturbed(step, parsed) : AcceptedBug.always(step)));
         }
     }
 
@@ -81,8 +86,11 @@ final class NamedBugs {
     private List<AcceptedBug> steps(Anomaly anomaly) {
         KnownBug known = anomaly.looksLike();
         if (known != null) return Stream.ofNullable(stepsOfKnownBugs.get(known.name())).toList();
+        // A baseline may accept any of the explanations, so a step has only the time that the likeliest one gives it.
+        List<String> facts = Optional.ofNullable(anomaly.prelude()).map(Prelude::origin)
+                .flatMap(origin -> origin.explanations().stream().findFirst()).orElse(List.of());
         return relaxations(anomaly).stream().flatMap(name -> Deviation.named(name).stream())
-                .map(deviation -> new AcceptedBug(deviation, false)).toList();
+                .map(deviation -> periods.accepted(deviation, facts)).toList();
     }
 
     /** Returns the steps by which the violations are named. */
@@ -137,15 +145,15 @@ final class NamedBugs {
     /**
      * Takes note that no step explains an operation. The violations that report it cease to be consequences of a step.
      *
-     * @param cells those on which the lack of an explanation depends
      * @return whether a check has reported it, so that it needs no violation of its own
      */
-    boolean standsAlone(RecordedOperation operation, Set<Cell> cells) {
+    boolean standsAlone(DeadEnd deadEnd) {
+        RecordedOperation operation = deadEnd.operation();
         boolean[] isReported = {false};
         List<CheckResult> marked = new ArrayList<>();
         for (CheckResult result : results) {
             marked.add(result.with(result.anomalies().stream().map(anomaly -> {
-                if (!reports(result.check(), anomaly, operation, cells)) return anomaly;
+                if (!reports(result.check(), anomaly, deadEnd)) return anomaly;
                 isReported[0] = true;
                 // A search of its own has shown the relaxation that this key needs.
                 return anomaly.looksLike() == null && !relaxations(anomaly).isEmpty() ? anomaly : unexplained(anomaly);
@@ -160,15 +168,14 @@ final class NamedBugs {
         return isReported[0] || isCounted;
     }
 
-    private static boolean reports(String check, Anomaly anomaly, RecordedOperation operation, Set<Cell> cells) {
-        if (operation.instruction() instanceof WatchDelivery delivery) {
-            return anomaly.operations().contains(delivery.watch().opened());
-        }
+    private static boolean reports(String check, Anomaly anomaly, DeadEnd deadEnd) {
+        RecordedOperation operation = deadEnd.operation();
+        if (operation.instruction() instanceof WatchDelivery) return deadEnd.isShownBy(anomaly);
         // The search for relaxations has already told the violations of transactions from their consequences.
         if (operation.family() == OperationFamily.TRANSACTIONS && anomaly.looksLike() == null) return false;
         boolean isOfFamily = operation.family().checks().contains(check)
                 && (operation.family().isOfObjects() || CONFINED.containsKey(check));
-        boolean isOfKey = anomaly.key() != null && cells.contains(new Cell.OfKey(anomaly.key()));
+        boolean isOfKey = deadEnd.isAbout(anomaly.key());
         // A known bug may well have struck earlier on the same key, and keeps its name for that.
         boolean isEarlier = anomaly.looksLike() != null
                 && anomaly.operations().stream().allMatch(index -> index < operation.invoked().index());

@@ -8,14 +8,13 @@ import static io.minos.verifier.internal.history.OperationFamily.SETS;
 import static io.minos.verifier.internal.history.OperationFamily.TRANSACTIONS;
 import static io.minos.verifier.internal.history.OperationFamily.WATCHES;
 
-import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.verifier.internal.replay.Deviation;
 import io.minos.verifier.internal.replay.Proof;
 import io.minos.verifier.internal.replay.WeakScope.Part;
 import io.minos.verifier.internal.store.StoreContract;
-import java.util.Set;
 
 /** Says which checks have a guarantee that follows from an accepted certificate. */
 final class ProvedChecks {
@@ -23,8 +22,8 @@ final class ProvedChecks {
 
     static CheckResult marked(CheckResult result, Proof proof) {
         // The guarantees of the checks make room for lost writes, and for no other deviation.
-        boolean holds = result.verdict() == Verdict.VALID && !result.facts().containsKey(ExcusingCheck.EXCUSED)
-                && Set.of(Deviation.LOST_WRITE).containsAll(proof.deviations().keySet());
+        boolean holds = result.verdict() == Verdict.VALID && !result.facts().containsKey(Excuse.EXCUSED)
+                && proof.deviations().keySet().stream().allMatch(Deviation::undoes);
         return holds && follows(result.check(), proof) ? result.resting(CheckResult.Basis.PROVED) : result;
     }
 

@@ -9,7 +9,7 @@ import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.Rejection;
 import io.minos.verifier.internal.replay.Allowances;
 import io.minos.verifier.internal.replay.CertificateFile;
-import io.minos.verifier.internal.replay.Proof;
+import io.minos.verifier.internal.replay.CertificateStep;
 import io.minos.verifier.internal.replay.RunCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,10 +46,11 @@ public final class StoredCertificate {
         try (JsonLines lines = new JsonLines(SavedText.open(history), "the history")) {
             ParsedHistory parsed = HistoryParser.parse(lines);
             RunCertificate certificate = CertificateFile.read(file, parsed);
-            boolean needsAcceptedBug = !certificate.claim().exact() && new Allowances(parsed, List.of()).isEmpty();
-            if (!certificate.claim().isWhole() || needsAcceptedBug) return false;
-            Proof proof = Proof.verify(parsed, certificate, List.of());
-            return proof.isWhole() && proof.replayed() > 0;
+            var guaranteed = new Allowances(parsed, List.of());
+            boolean needsAcceptedBug = certificate.steps().stream()
+                    .anyMatch(step -> step instanceof CertificateStep.Deviate one && !guaranteed.allows(one.deviation()));
+            return certificate.claim().isWhole() && !needsAcceptedBug && CertificateFile.verify(file, parsed, List.of())
+                    .filter(proof -> proof.isWhole() && proof.replayed() > 0).isPresent();
         } catch (Rejection | IOException | UncheckedIOException e) {
             throw new HarnessFailure("the stored " + FILE + " proves nothing, because " + e.getMessage()
                     + "; recheck the run", e);

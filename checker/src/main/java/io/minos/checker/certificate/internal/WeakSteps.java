@@ -1,7 +1,16 @@
 package io.minos.checker.certificate.internal;
 
+import io.minos.checker.certificate.RunSearch;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.History;
 import io.minos.checker.internal.isolation.FoundOrder;
 import io.minos.checker.internal.isolation.FoundOrder.Entry;
+import io.minos.checker.internal.isolation.FoundOrders;
+import io.minos.checker.internal.weak.PrimaryCheck;
+import io.minos.checker.internal.weak.WeakReads;
+import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.internal.workload.listappend.ListAppendCheck;
+import io.minos.checker.txn.internal.check.Isolation;
 import io.minos.verifier.internal.action.KeyInstructions.Listing;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.history.RecordedOperation.Outcome;
@@ -45,6 +54,26 @@ final class WeakSteps {
                         .add(new Placed((long) i << Integer.SIZE, entry));
             }
         }
+    }
+
+    private record Parts(List<CertificateStep> steps) {}
+
+    /** Returns the parts of all weaker levels. They need no search, because their checks have searched for the orders. */
+    static List<CertificateStep> of(RunSearch search, History checked) {
+        return checked.derived(Parts.class, history -> {
+            History judged = Guarantees.of(history).replicas().isPresent() ? PrimaryCheck.viewOf(history) : history;
+            boolean statesWorkloads = !PlannedWorkloads.keyModels(history).isEmpty();
+            return new Parts(WeakScope.allOf(search.parsed()).stream().flatMap(scope -> FoundOrders.take(judged, check(scope, history))
+                    .flatMap(orders -> of(scope, search.guaranteed(), orders, statesWorkloads)).orElse(List.of()).stream()).toList());
+        }).steps();
+    }
+
+    private static String check(WeakScope scope, History history) {
+        return switch (scope.part()) {
+            case READS -> new WeakReads(Guarantees.of(history).reads()).name();
+            case TRANSACTIONS -> new Isolation().name();
+            case LISTS -> new ListAppendCheck().name();
+        };
     }
 
     /**

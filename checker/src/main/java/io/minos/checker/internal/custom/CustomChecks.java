@@ -1,8 +1,6 @@
 package io.minos.checker.internal.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.check.ExcusingCheck;
-import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.internal.CustomJson;
@@ -32,8 +30,7 @@ public final class CustomChecks {
             if (!check.name().startsWith(PlannedWorkloads.CHECK_PREFIX)) return check;
             String kind = check.name().substring(PlannedWorkloads.CHECK_PREFIX.length());
             try {
-                return ExcusingCheck.around(CustomCheck.ofRun(kind, specification(kind, history.run(), given), timeMax),
-                        ExcusingCheck.Scope.WHOLE_HISTORY, true, Guarantees.of(history));
+                return CustomCheck.ofRun(kind, specification(kind, history.run(), given), timeMax);
             } catch (IllegalArgumentException e) {
                 return PlannedWorkloads.missingCheck(check.name(), kind, "cannot be checked: " + e.getMessage());
             }

@@ -6,8 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An excuse that was granted.
@@ -15,16 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param node whose crash, exit or votes are excused; empty for a violation
  * @param what the logged line, the signal or exit status, or the summary of the violation
  * @param nanos when it was observed; {@link Long#MAX_VALUE} if that is not known
- * @param fault the cause; null if the violation was left to the faults together, because only their periods show it
  * @param fromNanos when the period of the excuse begins
  * @param toNanos when it ends; {@link Long#MAX_VALUE} if it lasts
  * @param because the reason of the rule that granted it
  */
-public record Excuse(Subject subject, String node, String what, long nanos, @Nullable FaultRecord fault, long fromNanos,
+public record Excuse(Subject subject, String node, String what, long nanos, FaultRecord fault, long fromNanos,
         long toNanos, String because) {
 
     /** The fact of a check's result that lists its excuses as data. */
     public static final String FACT = "excuses";
+    /** The fact with a sentence about the violations that were excused. */
+    public static final String EXCUSED = "excused";
+    /** The fact with the number of those violations. A run has the sum of its checks under the same name. */
+    public static final String EXCUSED_COUNT = "excusedViolationCount";
+    /** The fact of a result that has judged nothing besides, and counts as skipped. */
+    public static final String WHOLLY_EXCUSED = "whollyExcused";
 
     /** What is excused. */
     public enum Subject {
@@ -51,7 +54,7 @@ public record Excuse(Subject subject, String node, String what, long nanos, @Nul
         if (!node.isEmpty()) fields.put("node", node);
         fields.put("what", what);
         if (nanos != Long.MAX_VALUE) fields.put("nanos", nanos);
-        if (fault != null) fields.put("fault", fault.id());
+        fields.put("fault", fault.id());
         fields.put("fromNanos", fromNanos);
         if (toNanos != Long.MAX_VALUE) fields.put("toNanos", toNanos);
         fields.put("because", because);
@@ -64,8 +67,7 @@ public record Excuse(Subject subject, String node, String what, long nanos, @Nul
             case CRASH, VOTES -> ofNode();
             case EXIT -> ofNode() + " (" + what + ")";
             case LOSS -> "after fault " + cause() + ", since " + because + ": " + what;
-            case VIOLATION -> (fault == null ? "after faults that" : "after fault " + cause() + ", which")
-                    + " the guarantees do not cover: " + what;
+            case VIOLATION -> "after fault " + cause() + ", which the guarantees do not cover: " + what;
         };
     }
 
@@ -75,7 +77,7 @@ public record Excuse(Subject subject, String node, String what, long nanos, @Nul
     }
 
     private String cause() {
-        return Objects.requireNonNull(fault).describe();
+        return fault.describe();
     }
 
     static String seconds(long nanos) {

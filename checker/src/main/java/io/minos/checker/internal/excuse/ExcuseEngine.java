@@ -216,16 +216,11 @@ public final class ExcuseEngine {
                 .mapToLong(one -> one.completedNanos() + CLOCK_ERROR_NANOS).findFirst().orElse(FOR_EVER);
     }
 
-    /**
-     * Returns the periods in which faults may violate a guarantee, each until the store had to settle.
-     *
-     * @param byLoss whether a lost write explains the violation, so that the faults which may lose writes excuse it
-     */
-    ExcusePeriods forViolations(boolean byLoss) {
+    /** Returns the periods in which faults may violate a guarantee, each until the store had to settle. */
+    ExcusePeriods forViolations() {
         long settle = guarantees.settle().toNanos();
         return new ExcusePeriods(events.faults().stream()
-                .filter(fault -> (fault.wasInjected() && !isCovered(fault))
-                        || (byLoss && LossWindows.mayLose(fault, history)))
+                .filter(fault -> LossWindows.mayLose(fault, history))
                 .map(fault -> isCovered(fault)
                         ? period(fault, settle, Subject.LOSS, "writes are not guaranteed to be durable")
                         : period(fault, settle, Subject.VIOLATION, NOT_COVERED)).toList());

@@ -15,12 +15,6 @@ record ExcusePeriods(List<Period> all) {
         }
     }
 
-    /** Returns the periods without those of losses that ended before the first change that they could undo. */
-    ExcusePeriods ableToLose(long changedNanos) {
-        return new ExcusePeriods(all.stream().filter(period -> period.subject() != Excuse.Subject.LOSS
-                || (changedNanos != Long.MAX_VALUE && changedNanos <= period.toNanos())).toList());
-    }
-
     /** Returns the last period that had begun by the first time, and had not ended before the second. */
     Optional<Period> last(long begunByNanos, long untilNanos) {
         return all.stream().filter(period -> period.fromNanos() <= begunByNanos && untilNanos <= period.toNanos())

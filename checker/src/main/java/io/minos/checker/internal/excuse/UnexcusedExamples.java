@@ -1,6 +1,5 @@
 package io.minos.checker.internal.excuse;
 
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.History;
 import io.minos.checker.verdict.Anomaly;
@@ -10,7 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * Picks anomalies that no fault excuses, so that a result lists one however many others came first.
- * {@link ExcusingCheck} sees only the listed ones, and would otherwise excuse the rest unseen. Which faults excuse
+ * {@link ViolationExcuses} sees only the listed ones, and would otherwise excuse the rest unseen. Which faults excuse
  * depends on the check, so there is one example for each case.
  */
 public final class UnexcusedExamples {
@@ -22,13 +21,9 @@ public final class UnexcusedExamples {
         if (!guarantees.allowsExcuses()) {
             return;
         }
-        var uncovered = new ViolationExcuses(history, false);
-        wanted.add(anomaly -> uncovered.excuse(anomaly).isEmpty());
-        wanted.add(anomaly -> ExcusingCheck.isBeyondLoss(anomaly) && uncovered.excuse(anomaly).isEmpty());
-        if (!guarantees.durable()) {
-            var all = new ViolationExcuses(history, true);
-            wanted.add(anomaly -> all.excuse(anomaly).isEmpty());
-        }
+        ViolationExcuses excuses = ViolationExcuses.of(history);
+        wanted.add(anomaly -> excuses.inReach(anomaly, false).isEmpty());
+        wanted.add(excuses::isOutOfReach);
     }
 
     public void offer(Anomaly anomaly) {

@@ -1,73 +1,107 @@
 package io.minos.checker.internal.excuse;
 
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
-import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Effects;
+import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
-import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
-import io.minos.checker.history.Sorted;
-import io.minos.checker.history.Values;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Compares violations with the periods in which {@link ExcuseEngine} excuses them. Damage lasts, so an excuse extends
- * to every key that was in use by the end of its period, and to no other. A loss excuses only if there was a change to
- * lose by then.
+ * Decides what becomes of the violations that a rule has found in the reach of a fault which may lose writes, or for
+ * which the store guarantees nothing. A violation is in that reach if it shows after the injection, and concerns a
+ * request that was sent, or something that was written, by the end of the fault's window.
+ *
+ * <p>Only a step of the certificate under that fault excuses it. Without one the violation stands if the search has
+ * refuted it too, and otherwise it is a doubt. Two kinds of rule need no step, because a certificate has none for
+ * them: those that compare the members' own states, and the models of queues, logs and users' operations.
  */
 public final class ViolationExcuses {
-
     /** The variant of an anomaly that is wrong in every state of the store. */
     public static final String INEXCUSABLE = "inexcusable";
-
     /** What no request had sent by then, and what the protocols of watches and alarms never allow. */
     private static final Set<String> INEXCUSABLE_KINDS =
             Set.of("future-read", "unwritten", "watch-id", "fragment", "filter", "alarm-invented");
+    /** A lost write does not come back, so it explains no read that missed what a later one saw. Nor does it grant a lease. */
+    private static final Set<String> BEYOND_LOSS = Set.of("stale", "never-granted", "beyond-loss");
+
+    /** What the search for a certificate has found. */
+    public interface Steps {
+        /** For the rules that a certificate has no steps for. */
+        Steps NOT_NEEDED = new Steps() {
+            @Override
+            public boolean hasStepUnder(long injectedNanos) {
+                return true;
+            }
+
+            @Override
+            public boolean refutes(Anomaly anomaly) {
+                return false;
+            }
+        };
+
+        boolean hasStepUnder(long injectedNanos);
+
+        /** Returns whether no allowed step explains the anomaly. */
+        boolean refutes(Anomaly anomaly);
+    }
 
     private final History history;
-    private final ExcusePeriods periods;
-    private final LosableChanges changes;
-    /** When a request first named each key; {@link Long#MIN_VALUE} for those of leases and locks. */
-    private final NavigableMap<String, Long> firstUseNanos = new TreeMap<>();
+    private final List<Period> periods;
+    /** When a request first named each key and each lease in order to change it. */
+    private final NavigableMap<String, Long> firstKeyNanos = new TreeMap<>();
+    private final Map<Long, Long> firstLeaseNanos = new HashMap<>();
 
-    /** @param byLoss whether a lost write explains them, so that the faults which may lose writes excuse them */
-    public ViolationExcuses(History history, boolean byLoss) {
+    private ViolationExcuses(History history) {
         this.history = history;
-        this.changes = LosableChanges.of(history);
-        this.periods = new ExcuseEngine(history).forViolations(byLoss).ableToLose(changes.firstOfAllNanos());
-        for (Operation operation : history.operations()) {
-            if (operation.action() instanceof LeaseAction || operation.action() instanceof LockAction) {
-                operation.effects().keys().forEach(key -> firstUseNanos.put(key, Long.MIN_VALUE));
-            }
-            keys(operation.action()).forEach(key -> firstUseNanos.putIfAbsent(key, operation.invokedNanos()));
+        periods = new ExcuseEngine(history).forViolations().all();
+        for (Operation operation : periods.isEmpty() ? List.<Operation>of() : history.operations()) {
+            if (operation.action().readOnly()) continue;
+            keys(operation.action()).forEach(key -> firstKeyNanos.putIfAbsent(key, operation.invokedNanos()));
+            if (operation.action() instanceof LeaseAction lease) firstLeaseNanos.putIfAbsent(lease.lease(), operation.invokedNanos());
         }
     }
 
-    /** Returns the keys that a request on registers, transactions or objects names. */
-    private static List<String> keys(Action action) {
-        return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof ObjectAction
-                || action instanceof CustomAction ? action.effects().keys() : List.of();
+    public static ViolationExcuses of(History history) {
+        return history.derived(ViolationExcuses.class, ViolationExcuses::new);
     }
 
-    /** Returns whether no loss, repetition or delay explains the anomaly, so that no fault excuses it. */
-    public static boolean isInexcusable(Anomaly anomaly) {
-        return INEXCUSABLE_KINDS.contains(anomaly.kind()) || INEXCUSABLE.equals(anomaly.variant());
+    private static List<String> keys(Action action) {
+        return action instanceof LockAction.Try attempt ? List.of(attempt.lock(), attempt.key())
+                : action instanceof ElectionAction ? List.of(action.firstKey()) : action.effects().keys();
+    }
+
+    /** Returns whether the history has a fault for which the store guarantees nothing. */
+    public boolean hasUncoveredFault() {
+        return periods.stream().anyMatch(period -> period.subject() == Excuse.Subject.VIOLATION);
+    }
+
+    /** Returns the beginning of the history, up to and including the first injection of a fault that can excuse a check. */
+    public History beforeFaults(boolean byLoss) {
+        long first = periods.stream().filter(period -> byLoss || period.subject() != Excuse.Subject.LOSS)
+                .mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
+        long last = history.notes(F.FAULT_INJECT).stream().filter(note -> note.timeNanos() == first)
+                .mapToLong(Event::index).findFirst().orElse(-1);
+        return history.with(history.events().stream().takeWhile(event -> event.index() <= last).toList());
     }
 
     /** Returns an anomaly that no fault excuses, although others of its kind can be excused. */
@@ -77,104 +111,75 @@ public final class ViolationExcuses {
                 Stream.of(operations).map(operation -> operation.describe() + ".").toList()).ofVariant(INEXCUSABLE);
     }
 
-    /** Returns the excuse by the last fault before the anomaly was observed, if it can have damaged its keys. */
-    public Optional<Excuse> excuse(Anomaly anomaly) {
-        if (isInexcusable(anomaly)) return Optional.empty();
-        List<Operation> operations =
-                anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
+    /**
+     * Returns the excuses that the faults could give, the earliest first.
+     *
+     * @param byLoss whether a lost write violates the check, so that the faults which may lose writes count too
+     */
+    List<Excuse> inReach(Anomaly anomaly, boolean byLoss) {
+        if (INEXCUSABLE_KINDS.contains(anomaly.kind()) || INEXCUSABLE.equals(anomaly.variant())) return List.of();
+        List<Operation> operations = anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
         long observed = operations.stream().mapToLong(Operation::completedNanos).max().orElse(Long.MAX_VALUE);
-        List<String> keys = new ArrayList<>();
-        if (anomaly.key() != null && firstUseNanos.containsKey(anomaly.key())) keys.add(anomaly.key());
-        else operations.forEach(operation -> observedKeys(operation, keys::add));
-        long firstUse = keys.stream().mapToLong(key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE)).min()
-                .orElse(Long.MIN_VALUE);
-        return periods.ableToLose(changes.firstNanos(keys, operations)).last(observed, firstUse)
-                .map(period -> period.grant("", anomaly.summary(), observed));
+        long since = sinceNanos(anomaly, operations);
+        return periods.stream().filter(period -> period.fromNanos() <= observed && since <= period.toNanos())
+                .filter(period -> period.subject() != Excuse.Subject.LOSS || (byLoss && !BEYOND_LOSS.contains(anomaly.kind())))
+                .map(period -> period.grant("", anomaly.summary(), observed)).toList();
     }
 
-    /** Returns the excuse for an anomaly that no part of the history outside the periods shows. */
-    public Excuse grant(Anomaly anomaly) {
-        return excuse(anomaly).orElseGet(() -> new Excuse(Excuse.Subject.VIOLATION, "", anomaly.summary(),
-                Long.MAX_VALUE, null, firstNanos(),
-                periods.all().stream().mapToLong(Period::toNanos).max().orElseThrow(), ExcuseEngine.NOT_COVERED));
+    /** Returns whether no fault can have caused an anomaly, even by a loss. */
+    public boolean isOutOfReach(Anomaly anomaly) {
+        return inReach(anomaly, true).isEmpty();
     }
 
-    private long firstNanos() {
-        return periods.all().stream().mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
-    }
-
-    /** A range also observes the keys that it does not return, and a fault may have taken just those. */
-    private void observedKeys(Operation operation, Consumer<String> consumer) {
-        keys(operation.action()).forEach(consumer);
-        if (operation.action() instanceof Action.Range range) {
-            range.effects().shown().forEach(kv -> consumer.accept(kv.key()));
-            firstUseNanos.tailMap(range.prefix()).keySet().stream()
-                    .takeWhile(key -> key.startsWith(range.prefix())).forEach(consumer);
-        }
-    }
-
-    public boolean isEmpty() {
-        return periods.all().isEmpty();
-    }
-
-    /** Returns the beginning of the history, up to and including the injection that starts the first period. */
-    public History beforeFirst() {
-        long first = firstNanos();
-        long last = history.notes(F.FAULT_INJECT).stream().filter(note -> note.timeNanos() == first)
-                .mapToLong(Event::index).findFirst().orElse(-1);
-        List<Event> events = history.events().stream().takeWhile(event -> event.index() <= last).toList();
-        return history.isWhole() ? History.of(events) : History.part(events);
-    }
-
-    /** Returns, for each span between the periods, what happened in it to the keys that were first used in it. */
-    public List<History> unexcusedParts() {
-        List<History> parts = new ArrayList<>();
-        long from = 0;
-        for (Period period : periods.all()) {
-            if (from < period.fromNanos()) parts.add(part(from, period.fromNanos()));
-            from = Math.max(from, period.toNanos());
-        }
-        if (from < Long.MAX_VALUE) parts.add(part(from, Long.MAX_VALUE));
-        return parts;
-    }
-
-    /** An operation that completes after the end is left open, which makes it indeterminate. */
-    private History part(long fromNanos, long toNanos) {
-        Predicate<String> isNew = key -> firstUseNanos.getOrDefault(key, Long.MIN_VALUE) >= fromNanos;
-        List<Event> events =
-                new ArrayList<>(history.notes().stream().filter(note -> note.timeNanos() < toNanos).toList());
-        Values values = new Values();
-        List<Operation> all = history.operations();
-        for (Operation operation : all.subList(Sorted.firstNotBelow(fromNanos, all, Operation::invokedNanos),
-                Sorted.firstNotBelow(toNanos, all, Operation::invokedNanos))) {
-            Action completed = onto(isNew, operation.action());
-            if (completed == null) continue;
-            Event invocation =
-                    history.events().get(Sorted.firstNotBelow(operation.index(), history.events(), Event::index));
-            events.add(new Event(operation.index(), operation.invokedNanos(), operation.process(), operation.node(),
-                    Event.Type.INVOKE, operation.f(), onto(isNew, values.action(invocation, null)), null, null));
-            if (!operation.indefinite() && operation.completedNanos() < toNanos) {
-                events.add(new Event(operation.completed(), operation.completedNanos(), operation.process(),
-                        operation.answeredBy(), operation.outcome(), operation.f(), operation.ok() ? completed : null,
-                        operation.error(), operation.facts()));
+    /** Returns the time of the first request on which an anomaly depends. A member's whole state depends on every one. */
+    private long sinceNanos(Anomaly anomaly, List<Operation> operations) {
+        List<Long> times = new ArrayList<>();
+        Long ofKey = anomaly.key() == null ? null : firstKeyNanos.get(anomaly.key());
+        for (Operation operation : operations) {
+            Action action = operation.action();
+            Effects.Subject subject = action.effects().subject();
+            times.add(subject == Effects.Subject.CLUSTER || subject == Effects.Subject.USERS ? Long.MIN_VALUE : operation.invokedNanos());
+            if (action instanceof LeaseAction lease) times.add(firstLeaseNanos.get(lease.lease()));
+            if (ofKey != null) continue;
+            keys(action).forEach(key -> times.add(firstKeyNanos.get(key)));
+            if (action instanceof Action.Range range) {
+                times.addAll(firstKeyNanos.subMap(range.prefix(), range.prefix() + Character.MAX_VALUE).values());
             }
         }
-        events.sort(Comparator.comparingLong(Event::index));
-        return History.part(events);
+        times.add(operations.isEmpty() ? (Long) Long.MIN_VALUE : ofKey);
+        return times.stream().filter(Objects::nonNull).min(Long::compare).orElse(Long.MIN_VALUE);
     }
 
-    /** Returns the action without the other keys, or null if nothing is left. A linearizable history stays one. */
-    private static @Nullable Action onto(Predicate<String> keys, Action action) {
-        if (action instanceof Action.Txn txn) {
-            List<Action.Micro> left = txn.micros().stream().filter(micro -> keys.test(micro.key())).toList();
-            return left.isEmpty() ? null : left.size() == txn.micros().size() ? txn : new Action.Txn(left);
-        } else if (action instanceof Action.Range range && range.kvs() != null) {
-            List<Kv> left = range.kvs().stream().filter(kv -> keys.test(kv.key())).toList();
-            // A count that is wrong stays wrong.
-            long count = range.count() - (range.kvs().size() - left.size());
-            return new Action.Range(range.prefix(), range.serializable(), left, count);
+    /** Returns the result with only the violations that stand. */
+    public CheckResult applyTo(CheckResult whole, boolean byLoss, Supplier<Steps> search) {
+        if (whole.anomalies().stream().allMatch(anomaly -> inReach(anomaly, byLoss).isEmpty())) return whole;
+        Steps steps = search.get();
+        var ruling = new Ruling(whole.check(), whole.promise(), history);
+        List<Excuse> excuses = new ArrayList<>();
+        for (Anomaly anomaly : whole.anomalies()) {
+            List<Excuse> possible = inReach(anomaly, byLoss);
+            if (possible.isEmpty() || steps.refutes(anomaly)) {
+                ruling.anomaly(anomaly);
+                continue;
+            }
+            possible.stream().filter(excuse -> steps.hasStepUnder(excuse.fromNanos())).reduce((earlier, later) -> later)
+                    .ifPresentOrElse(excuses::add, () -> ruling.doubt("no step of a certificate explains a violation "
+                            + possible.getLast().clause()));
         }
-        boolean ofAnyKeys = action instanceof Action.Range || action instanceof Action.Compact;
-        return ofAnyKeys || (action instanceof Action.OfKey one && keys.test(one.key())) ? action : null;
+        if (whole.facts().get(Ruling.ALSO_UNKNOWN) instanceof String doubt) ruling.doubt(doubt);
+        if (whole.facts().get(Ruling.UNFINISHED) instanceof String reason) ruling.unfinished(reason);
+        if (ruling.hasAnomalies()) {
+            boolean allStand = excuses.isEmpty() && ruling.result("").anomalyCount() == whole.anomalies().size();
+            if (allStand) return whole;
+            // A waiver of the violations that stand must not clear those that were left out.
+            ruling.doubt("it found further violations, which faults outside the guarantees may excuse");
+        }
+        if (excuses.isEmpty() || ruling.hasAnomalies()) return ruling.result("").in(whole.millis());
+        String excused = Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came " + excuses.getFirst().clause();
+        ruling.fact(Excuse.EXCUSED, excused);
+        ruling.fact(Excuse.EXCUSED_COUNT, whole.anomalyCount());
+        if (steps == Steps.NOT_NEEDED) ruling.fact(Excuse.WHOLLY_EXCUSED, true);
+        Excuse.record(excuses, ruling);
+        return ruling.result(excused).in(whole.millis());
     }
 }

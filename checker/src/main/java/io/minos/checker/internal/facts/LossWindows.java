@@ -10,10 +10,10 @@ import io.minos.checker.internal.events.RecordedFault;
 import java.util.List;
 
 /**
- * The periods in which a store without durable writes may undo writes. Each fault that may lose writes has one,
+ * The periods in which a store may undo writes. Each fault that may lose writes, or is outside the guarantees, has one,
  * from its injection until the store had to settle after its heal.
  *
- * @param all in the order of injection; none if writes are durable
+ * @param all in the order of injection
  */
 public record LossWindows(List<Window> all) {
     public static final LossWindows NONE = new LossWindows(List.of());
@@ -21,22 +21,32 @@ public record LossWindows(List<Window> all) {
     /**
      * @param from the index of the first event in the window
      * @param to the index of the last event in the window
+     * @param sparesAcknowledged whether only indeterminate writes may be undone
      */
-    public record Window(long from, long to) {}
+    public record Window(long from, long to, boolean sparesAcknowledged) {
+        public Window(long from, long to) {
+            this(from, to, false);
+        }
+
+        public boolean mayUndo(boolean isAcknowledged, long invoked, long completed) {
+            return isAcknowledged ? !sparesAcknowledged && completed <= to : invoked <= to;
+        }
+    }
 
     public LossWindows {
         all = List.copyOf(all);
     }
 
     public static LossWindows of(History history) {
-        return history.derived(LossWindows.class, whole -> Guarantees.of(whole).durable() ? NONE
+        return history.derived(LossWindows.class, whole -> !Guarantees.of(whole).allowsExcuses() ? NONE
                 : new LossWindows(EventIndex.of(whole).faults().stream().filter(fault -> mayLose(fault, whole))
                         .map(fault -> window(fault, whole)).toList()));
     }
 
     /** Returns whether the guarantees allow this fault to lose acknowledged writes. */
     public static boolean mayLose(RecordedFault fault, History history) {
-        return fault.wasInjected() && fault.kinds().stream().anyMatch(Guarantees.of(history)::allowsLossUnder);
+        Guarantees guarantees = Guarantees.of(history);
+        return fault.wasInjected() && fault.kinds().stream().anyMatch(kind -> guarantees.allowsLossUnder(kind) || !guarantees.covers(kind));
     }
 
     private static Window window(RecordedFault fault, History history) {
@@ -54,7 +64,6 @@ public record LossWindows(List<Window> all) {
 
     /** Returns the windows that may undo the write: those that ended after its acknowledgement, or else its request. */
     public List<Window> mayUndo(Operation write) {
-        long since = write.ok() ? write.completed() : write.index();
-        return all.stream().filter(window -> since <= window.to()).toList();
+        return all.stream().filter(window -> window.mayUndo(write.ok(), write.index(), write.completed())).toList();
     }
 }

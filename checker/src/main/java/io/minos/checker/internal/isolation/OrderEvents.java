@@ -138,8 +138,7 @@ final class OrderEvents {
     }
 
     List<Window> windowsThatMayUndo(int txn) {
-        long since = table.ok(txn) ? table.completed(txn) : table.invoked(txn);
-        return windows.stream().filter(window -> since <= window.to()).toList();
+        return windows.stream().filter(window -> window.mayUndo(table.ok(txn), table.invoked(txn), table.completed(txn))).toList();
     }
 
     private void addLoss(int txn) {

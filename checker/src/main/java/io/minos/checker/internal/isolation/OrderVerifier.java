@@ -142,7 +142,7 @@ final class OrderVerifier {
                     .max().orElse(-1);
             int before = txns().filter(txn -> rules.order() == Order.REAL_TIME && table.invoked(txn) > window.to())
                     .map(this::start).min().orElse(NEVER);
-            txns().forEach(txn -> allowed[txn] |= (table.ok(txn) ? table.completed(txn) : table.invoked(txn)) <= window.to()
+            txns().forEach(txn -> allowed[txn] |= window.mayUndo(table.ok(txn), table.invoked(txn), table.completed(txn))
                     && Math.max(after, order.commits[txn]) < order.losses[txn] && order.losses[txn] < before);
         }
         txns().forEach(txn -> check(order.losses[txn] == NEVER || allowed[txn], table, txn, "is lost without a fault"));

@@ -7,21 +7,25 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.LossWindows.Window;
 import io.minos.checker.internal.origin.Suspects;
+import io.minos.verifier.internal.replay.Allowances;
+import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
+import io.minos.verifier.internal.replay.Deviation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says which parts of a history come after which family of faults: from an injection until the next fault's turn. */
-final class FaultPeriods {
+public final class FaultPeriods {
     private final Map<String, List<Window>> byFamily = new TreeMap<>();
     private final List<Event> events;
     private final LossWindows guaranteed;
 
-    FaultPeriods(History history) {
+    public FaultPeriods(History history) {
         events = history.events();
         guaranteed = LossWindows.of(history);
         List<RecordedFault> faults = Suspects.injected(history);
@@ -54,9 +58,24 @@ final class FaultPeriods {
                 : families.stream().flatMap(family -> byFamily.getOrDefault(family, List.of()).stream());
     }
 
+    /** Returns a step with the windows that some words of a baseline give it, such as "stale-read after restart". */
+    public AcceptedBug accepted(Deviation step, List<String> facts) {
+        String prefix = step + Relaxation.AFTER;
+        Set<String> families = facts.stream().filter(fact -> fact.startsWith(prefix))
+                .map(fact -> fact.substring(prefix.length())).collect(Collectors.toSet());
+        return families.isEmpty() ? AcceptedBug.always(step) : new AcceptedBug(step, after(families)
+                .map(window -> new Allowances.Window(window.from(), nanos(window.from()), nanos(window.to()), false))
+                .sorted(Comparator.comparingLong(Allowances.Window::fromNanos)).toList());
+    }
+
+    private long nanos(long index) {
+        return events.get(Sorted.firstNotBelow(index, events, Event::index)).timeNanos();
+    }
+
     /** Adds the losses that the store's own guarantees allow. */
     LossWindows losses(WeakerGuarantee guarantee) {
-        return new LossWindows(Stream.concat(guaranteed.all().stream(), after(guarantee.after(Relaxation.LOST_WRITE)))
-                .sorted(Comparator.comparingLong(Window::from)).toList());
+        Stream<Window> dirty = after(guarantee.after(Relaxation.DIRTY_READ)).map(one -> new Window(one.from(), one.to(), true));
+        return new LossWindows(Stream.of(guaranteed.all().stream(), after(guarantee.after(Relaxation.LOST_WRITE)), dirty)
+                .flatMap(windows -> windows).sorted(Comparator.comparingLong(Window::from)).toList());
     }
 }

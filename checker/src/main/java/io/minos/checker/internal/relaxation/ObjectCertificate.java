@@ -50,12 +50,13 @@ import org.jspecify.annotations.Nullable;
  * that to the verifier. Neither the rewriting, the search nor this translation is trusted.
  */
 final class ObjectCertificate {
-    private static final RunCertificate.Claim CLAIM = new RunCertificate.Claim(false, Set.of(), Set.of());
+    private static final RunCertificate.Claim CLAIM = RunCertificate.Claim.WHOLE;
 
     /** A step that changes nothing, and so can wait until just before its operation has to have ended. */
     private record Deferred(long completed, Deviate step) {}
 
     private final Replay replay;
+    private final Allowances allowances;
     private final LongConsumer tooEarly;
     private final List<CertificateStep> steps = new ArrayList<>();
     private final PriorityQueue<Deferred> deferred = new PriorityQueue<>(Comparator.comparingLong(Deferred::completed));
@@ -64,7 +65,8 @@ final class ObjectCertificate {
 
     private ObjectCertificate(ParsedHistory history, Allowances allowances, LongConsumer tooEarly) {
         this.tooEarly = tooEarly;
-        replay = new Replay(new ReplayScope(history, allowances, CLAIM), allowances);
+        this.allowances = allowances;
+        replay = new Replay(new ReplayScope(history, CLAIM, allowances));
     }
 
     /**
@@ -77,7 +79,7 @@ final class ObjectCertificate {
         var history = new ParsedHistory(new HistoryHeader(JsonNodeFactory.instance.objectNode()), "", operations.size(),
                 operations.stream().map(ObjectCertificate::recorded).toList(), List.of(), Map.of());
         List<AcceptedBug> allowed = relaxed.allowed().stream().flatMap(name -> Deviation.named(name).stream())
-                .map(deviation -> new AcceptedBug(deviation, false)).toList();
+                .map(AcceptedBug::always).toList();
         try {
             var writer = new ObjectCertificate(history, new Allowances(history, allowed), tooEarly);
             relaxed.wrongRefusals().forEach(refusal -> writer.defer(Deviation.WRONG_REFUSAL, refusal, 0));
@@ -95,7 +97,8 @@ final class ObjectCertificate {
         Operation operation = source.operation();
         if (place.isLoss()) {
             Integer change = changes.get(place.step());
-            if (change != null) take(deviate(Deviation.LOST_WRITE, operation, change));
+            boolean isDirty = operation.indefinite() && allowances.allows(Deviation.DIRTY_READ);
+            if (change != null) take(deviate(isDirty ? Deviation.DIRTY_READ : Deviation.LOST_WRITE, operation, change));
         } else if (source.role() == Role.STALE_READ) {
             defer(Deviation.STALE_READ, operation, steps.size() + 1);
         } else if (source.role() != Role.COMPARISON) {

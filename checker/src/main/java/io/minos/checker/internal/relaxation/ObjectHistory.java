@@ -207,6 +207,7 @@ final class ObjectHistory {
         boolean compares = operations.stream().anyMatch(operation -> operation.action() instanceof Action.Cas);
         for (Relaxation one : Relaxation.values()) {
             if (!compares && (one == Relaxation.WRONG_REFUSAL || one == Relaxation.LOST_UPDATE)) continue;
+            if (one == Relaxation.DIRTY_READ && operations.stream().noneMatch(Operation::indefinite)) continue;
             if (satisfies(WeakerGuarantee.of(List.of(one)))) {
                 found.add(WeakerGuarantee.of(List.of(one)));
                 continue;

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 public enum Relaxation {
     /** A compare-and-set may be refused although its comparison holds. */
     WRONG_REFUSAL("wrong-refusal", 20),
+    /** A write that was never acknowledged may be seen, and then undone. */
+    DIRTY_READ("dirty-read", 20),
     /** A request that changes nothing may see any earlier state, unless it shows the final state. */
     STALE_READ("stale-read", 21),
     /** A compare-and-set is not atomic, and may compare with any earlier state. */

@@ -48,11 +48,10 @@ public final class RelaxationSearch {
     /** These are wrong within one response, or in their revisions alone. */
     private static final Set<String> OF_NO_ORDER = Set.of("duplicate", "wrong-value", "revision-order");
     /** These show that the nodes have no common history, so that no order is to be expected. */
-    private static final Set<String> OF_FORK =
-            Set.of("diverged", "unlike", "two-leaders", "shared", "not-new", "doubled-revision");
+    private static final Set<String> OF_FORK = Set.of("diverged", "unlike", "two-leaders", "shared", "not-new");
     /** These prove a relaxation without a search, so it costs an explanation nothing. */
-    private static final Map<String, Relaxation> PROOFS = Map.of("lost", Relaxation.LOST_WRITE,
-            "applied-twice", Relaxation.REPEATED_WRITE, "took-effect-twice", Relaxation.REPEATED_WRITE);
+    private static final Map<String, Relaxation> PROOFS =
+            Map.of("lost", Relaxation.LOST_WRITE, "applied-twice", Relaxation.REPEATED_WRITE);
     private static final int EXPLANATIONS_MAX = 24;
     private static final WeakerGuarantee WEAKEST = WeakerGuarantee.of(List.of(Relaxation.values()));
 
@@ -92,7 +91,7 @@ public final class RelaxationSearch {
         Set<String> shown = anomalies(results).flatMap(RelaxationSearch::words).collect(Collectors.toSet());
         if (searched.isEmpty() || !Guarantees.of(history).hasLinearizableReads()
                 || showsFork(results) || anomalies(searched).anyMatch(one -> one.looksLike() != null)
-                || !new ViolationExcuses(history, false).isEmpty()) {
+                || ViolationExcuses.of(history).hasUncoveredFault()) {
             return results;
         }
         var search = new RelaxationSearch(PrimaryCheck.viewOf(history), shown, budget);

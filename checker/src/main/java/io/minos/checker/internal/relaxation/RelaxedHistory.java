@@ -54,7 +54,9 @@ final class RelaxedHistory {
     /** @param atomic the indices of the compare-and-sets that may not lose an update */
     RelaxedHistory(List<Operation> operations, WeakerGuarantee guarantee, FaultPeriods periods, Set<Long> atomic) {
         this.atomic = atomic;
-        this.guarantee = guarantee;
+        // The search for the order of a counter cannot tell the losses of acknowledged additions from the others.
+        this.guarantee = operations.stream().anyMatch(one -> one.action() instanceof ObjectAction)
+                ? guarantee.with(Relaxation.DIRTY_READ, Set.of()) : guarantee;
         this.periods = periods;
         operations.stream().filter(Operation::didChange).flatMap(write -> write.effects().writes().stream())
                 .flatMap(write -> Stream.ofNullable(write.value())).forEach(held::add);
@@ -169,7 +171,7 @@ final class RelaxedHistory {
 
     /** Returns the names of the relaxations, with the losses that the store's own guarantees allow. */
     List<String> allowed() {
-        return (periods.losses(guarantee).isEmpty() ? guarantee
+        return (periods.losses(guarantee.with(Relaxation.DIRTY_READ, Set.of())).isEmpty() ? guarantee
                 : guarantee.with(Relaxation.LOST_WRITE, WeakerGuarantee.ALWAYS)).names();
     }
 

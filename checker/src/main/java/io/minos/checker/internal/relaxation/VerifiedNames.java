@@ -27,6 +27,8 @@ final class VerifiedNames {
         // These two say no more than that a response which changes nothing is wrong.
         beyondStaleReads.put(Relaxation.STALE_READ.text, true);
         beyondStaleReads.put(Relaxation.WRONG_REFUSAL.text, true);
+        // This says less than a stale read does, since it takes back only what was never acknowledged.
+        beyondStaleReads.put(Relaxation.DIRTY_READ.text, true);
         if (showsRepetition) beyondStaleReads.put(Relaxation.REPEATED_WRITE.text, true);
     }
 
@@ -47,13 +49,14 @@ final class VerifiedNames {
     }
 
     /**
-     * A repeated or a lost write can imitate a stale read, so some object must show that it is none. In a sum, a
+     * A repeated or a lost write can imitate a stale or a dirty read, so some object must show that it is none. In a sum, a
      * repeated write can imitate a failed one that took effect too.
      */
     private boolean isBeyondStaleReads(String name) {
         return beyondStaleReads.computeIfAbsent(name, absent -> objects.stream().anyMatch(object -> {
             WeakerGuarantee needed = object.neededOf(explanation);
-            WeakerGuarantee rival = needed.without(name).with(Relaxation.STALE_READ, WeakerGuarantee.ALWAYS);
+            WeakerGuarantee rival = needed.without(name).with(Relaxation.STALE_READ, WeakerGuarantee.ALWAYS)
+                    .with(Relaxation.DIRTY_READ, WeakerGuarantee.ALWAYS);
             return needed.names().contains(name)
                     && object.withEachFinalState().stream().allMatch(one -> one.violates(rival))
                     && (!name.equals(Relaxation.REPEATED_WRITE.text)

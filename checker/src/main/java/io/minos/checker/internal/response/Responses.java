@@ -18,7 +18,6 @@ import io.minos.checker.internal.etcd.admin.MaintenanceResponses;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Checks what must hold of every response under any consistency model: it answers its own request, agrees with itself, shows
@@ -28,7 +27,6 @@ public final class Responses implements Check {
     public static final String NAME = "responses";
     /** The error of an operation whose response its client could not read as an answer to that request. */
     public static final String MALFORMED = "malformed-response";
-    private static final int KINDS_SHOWN = 5;
 
     @Override
     public String name() {
@@ -67,14 +65,10 @@ public final class Responses implements Check {
         new ListedAttributes(history, ruling).check();
         new MaintenanceResponses(history, ruling).check();
         ruling.fact("responses", responses);
-        List<Operation> unknown = history.operations(Action.Other.class);
-        String kinds = unknown.stream().map(Operation::f).distinct().limit(KINDS_SHOWN).collect(Collectors.joining(", "));
         if (responses == 0) ruling.doubt("no request was answered");
-        else if (unknown.stream().filter(Operation::ok).count() > responses) ruling.doubt("most answered operations are of kinds that Minos does not know: " + kinds);
         return ruling.result(Quantity.of(toRequests, "response")
                 + (responses == toRequests ? "" : " and " + Quantity.of(responses - toRequests, "message") + " to watchers")
-                + ", each consistent with its request and with itself"
-                + (unknown.isEmpty() ? "" : "; " + Quantity.of(unknown.size(), "operation") + " of other kinds not checked: " + kinds));
+                + ", each consistent with its request and with itself");
     }
 
     /** An operation holds its arguments as the response repeats them, so they are compared with the invocation here. */

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.revision;
 
+import io.minos.checker.certificate.RunSearch;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.History;
@@ -12,11 +13,10 @@ import io.minos.checker.internal.facts.Padding;
 import io.minos.checker.internal.facts.RevisionOwners;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.linear.internal.check.Contradiction;
-import io.minos.checker.linear.internal.check.RevisionTestimony;
-import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
+import io.minos.checker.verdict.Shapes;
+import io.minos.verifier.internal.store.Mismatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,8 +72,9 @@ final class RevisionGaps {
                 return;
             }
         }
-        if (unexplained > 0 && RevisionTestimony.of(history, budget) instanceof Testimony.Contradicted found && found.kind().equals(Testimony.Contradicted.UNEXPLAINED)) {
-            ruling.anomaly(Contradiction.told("gap", "the store", found, history).shaped(found.kind()).about(null));
+        if (unexplained > 0) {
+            RunSearch.of(history, budget).deadEnd().filter(one -> one.mismatch().field() == Mismatch.Field.GAP).ifPresent(one -> ruling.anomaly(
+                    one.anomaly("gap", "The indeterminate writes cannot have made the revisions that no known write has.").shaped(Shapes.UNEXPLAINED_REVISIONS)));
         }
         ruling.fact("revisionsOfUnknownChanges", unexplained);
         if (ofOthers > 0) ruling.fact("revisionsWhileAFaultFilledTheStore", ofOthers);

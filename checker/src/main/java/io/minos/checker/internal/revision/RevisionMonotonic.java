@@ -13,6 +13,7 @@ import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Timeline;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
@@ -50,6 +51,7 @@ public final class RevisionMonotonic implements Check {
         Ruling ruling = new Ruling(name(), "Revisions never decrease, every change has its own revision, and every revision has a change.", history);
         List<Operation> told = Told.of(history).answers();
         ownRevisions(told, ruling);
+        withoutRevision(history, ruling);
         realTime(history, ruling);
         afterEarlierSegments(history, ruling);
         for (Operation operation : told) newerThanItself(operation, ruling);
@@ -70,6 +72,15 @@ public final class RevisionMonotonic implements Check {
             Operation other = owners.putIfAbsent(operation.revision(), operation);
             if (other != null) contradict("shared", "Two changes were both given revision " + operation.revision() + ".", new Report(other, other.completed(), other.revision()), operation, ruling);
         }
+    }
+
+    /** A response without a header says nothing about revisions, but a header without one contradicts the other writes. */
+    private static void withoutRevision(History history, Ruling ruling) {
+        // Minos's own clients record an empty header where a store has sent none.
+        if (RunOrigin.of(history) != RunOrigin.FOREIGN || Told.of(history).answers().stream().noneMatch(Changes::madeRevision)) return;
+        history.operations().stream().filter(one -> one.ok() && one.facts() != null && one.facts().memberId() == null
+                        && one.revision() == 0 && isOrdered(one.action()))
+                .forEach(one -> ruling.anomaly("incomplete", "The response to #" + one.index() + " has revision 0 in its header.", null, one));
     }
 
     /** A revision that some response reported, at this index of the history. */
@@ -117,11 +128,13 @@ public final class RevisionMonotonic implements Check {
     }
 
     private static boolean isLinearizable(Operation operation) {
-        Action action = operation.action();
+        return operation.ok() && operation.revision() != 0 && isOrdered(operation.action()) && !operation.action().serializable();
+    }
+
+    private static boolean isOrdered(Action action) {
         Effects effects = action.effects();
-        boolean ordered = effects.isOfKeys() || effects.subject() == Effects.Subject.REVISIONS
+        return effects.isOfKeys() || effects.subject() == Effects.Subject.REVISIONS
                 || effects.subject() == Effects.Subject.LEASE && !(action instanceof LeaseAction.KeepAlive) && !action.readOnly();
-        return operation.ok() && operation.revision() != 0 && ordered && !action.serializable();
     }
 
     private static void newerThanItself(Operation operation, Ruling ruling) {

@@ -57,7 +57,6 @@ public final class DirectDecision {
     }
 
     private static <A> Optional<List<Long>> order(List<Span<A>> spans, Model<?, A> model) throws Violation {
-        if (spans.stream().anyMatch(span -> !span.rank().equals(Span.Rank.UNKNOWN))) return Optional.empty();
         if (model instanceof FifoQueue) return QueueOrder.of(typed(spans), true);
         if (model instanceof UnorderedQueue) return QueueOrder.of(typed(spans), false);
         if (model instanceof FiniteSet set) return SetOrder.of(typed(spans), set);

@@ -136,8 +136,8 @@ final class ReadsFromOrder {
 
     private static Stream<Register.Action> parts(Register.Action action) {
         if (!(action instanceof Register.Action.Cas cas) || isRefusal(cas)) return Stream.of(action);
-        return Stream.of(new Register.Action.Read(new Cell(cas.expect(), 0)),
-                new Register.Action.Write(cas.value(), cas.mod(), null));
+        return Stream.of(new Register.Action.Read(new Cell(cas.expect())),
+                new Register.Action.Write(cas.value(), null));
     }
 
     static boolean isRefusal(Object action) {

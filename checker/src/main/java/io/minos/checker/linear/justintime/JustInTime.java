@@ -36,10 +36,8 @@ public final class JustInTime implements Engine {
         return new JustInTime(List.of(Frontier::new));
     }
 
-    /** @throws IllegalArgumentException a span has a rank: these searches do not look at ranks */
     @Override
     public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
-        if (spans.stream().anyMatch(span -> !span.rank().equals(Span.Rank.UNKNOWN))) throw new IllegalArgumentException("Ranks are for another engine");
         Timeline<S, A> timeline = new Timeline<>(spans, model);
         List<Search> searches = ways.stream().map(way -> way.apply(timeline)).toList();
         for (long turn = Math.max(FIRST_TURN_WORK, WORK_PER_EVENT * timeline.events()); ; turn *= 2) {

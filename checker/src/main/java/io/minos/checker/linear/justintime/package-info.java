@@ -18,7 +18,6 @@
  *   <li><b>Values that nobody can tell apart any more</b> are one state.
  * </ul>
  *
- * Ranks are not looked at: who has them is better served by {@link io.minos.checker.linear.Wgl}.
  */
 @NullMarked
 package io.minos.checker.linear.justintime;

@@ -95,8 +95,8 @@ public final class RegisterSample {
     private Action asked() {
         return switch (random.nextInt(3)) {
             case 0 -> new Action.Read(state);
-            case 1 -> new Action.Write(fresh(), 0, null);
-            default -> new Action.Cas(expected(), fresh(), 0, null, null);
+            case 1 -> new Action.Write(fresh(), null);
+            default -> new Action.Cas(expected(), fresh(), null, null);
         };
     }
 
@@ -119,7 +119,7 @@ public final class RegisterSample {
         state = Objects.requireNonNull(MODEL.step(state, asked));
         if (!(asked instanceof Action.Cas cas)) return asked;
         boolean matched = Objects.equals(before.value(), cas.expect());
-        return new Action.Cas(cas.expect(), cas.value(), 0, matched, matched || shape.values() != Shape.UNIQUE ? null : before);
+        return new Action.Cas(cas.expect(), cas.value(), matched, matched || shape.values() != Shape.UNIQUE ? null : before);
     }
 
     /** What was only read, and never told, says nothing and is not in the history. */

@@ -28,7 +28,7 @@ final class WrongRead {
             boolean certain = impossible(read, value, spans);
             if (!certain && perhaps != spans) continue;
             List<Span<Action>> wrong = new ArrayList<>(spans);
-            wrong.set(which, new Span<>(read.id(), read.invoked(), read.returned(), new Action.Read(Cell.of(value))));
+            wrong.set(which, new Span<>(read.id(), read.invoked(), read.returned(), new Action.Read(new Cell(value))));
             if (certain) return List.copyOf(wrong);
             perhaps = wrong;
         }

@@ -51,7 +51,7 @@ final class Clusters<A> {
         if (!(model instanceof Register)) return false;
         for (Span<A> span : spans) {
             Footprint footprint = model.footprint(span.action());
-            if (!span.rank().equals(Span.Rank.UNKNOWN) || !footprint.senses().isEmpty()) return false;
+            if (!footprint.senses().isEmpty()) return false;
             if (footprint.produces().stream().anyMatch(fact -> fact.value() == null)) return false;
         }
         return true;

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Decides a register by zones and other objects by {@link DirectDecision} where that is possible, and leaves the rest to
- * another engine: values that are written twice, deletes, ranks.
+ * another engine: values that are written twice, and deletes.
  */
 public final class UniqueValues implements Engine {
     /** A search decides a shorter register with refusals quickly, and names its first violation, which zones need not. */

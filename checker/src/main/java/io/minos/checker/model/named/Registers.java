@@ -30,7 +30,7 @@ final class Registers {
     private static @Nullable Action plain(Told told) {
         if (told.refused()) throw Vocabulary.unknown(told);
         return switch (told.f()) {
-            case "read" -> told.ok() ? new Action.Read(new Cell(told.answered().text(), 0)) : null;
+            case "read" -> told.ok() ? new Action.Read(new Cell(told.answered().text())) : null;
             case "write" -> written(told.asked());
             case "delete" -> new Action.Delete(null, null);
             default -> throw Vocabulary.unknown(told);
@@ -40,14 +40,14 @@ final class Registers {
     /** To write nil is to delete. */
     private static Action written(Datum value) {
         String text = value.text();
-        return text == null ? new Action.Delete(null, null) : new Action.Write(text, 0, null);
+        return text == null ? new Action.Delete(null, null) : new Action.Write(text, null);
     }
 
     private static @Nullable Action withCas(Told told) {
         if (!told.f().equals("cas")) return plain(told);
         List<Datum> both = told.asked().items(2);
         if (told.refused() && told.keyWasMissing()) return new Action.Read(Cell.MISSING);
-        return new Action.Cas(both.get(0).text(), both.get(1).someText(), 0, told.ok() ? Boolean.TRUE : told.refused() ? Boolean.FALSE : null, null);
+        return new Action.Cas(both.get(0).text(), both.get(1).someText(), told.ok() ? Boolean.TRUE : told.refused() ? Boolean.FALSE : null, null);
     }
 
     private static VersionedRegister.@Nullable Action versioned(Told told) {
@@ -84,7 +84,7 @@ final class Registers {
 
     private static @Nullable Action micro(List<Datum> part, Datum answered, boolean ok) {
         return switch (part.get(0).someText()) {
-            case "read", "r" -> ok ? new Action.Read(new Cell(answered.text(), 0)) : null;
+            case "read", "r" -> ok ? new Action.Read(new Cell(answered.text())) : null;
             case "write", "w" -> written(part.get(2));
             case "delete", "d" -> new Action.Delete(null, null);
             default -> throw new IllegalArgumentException(part.get(0) + " is not part of a transaction: it reads, writes or deletes");

@@ -64,7 +64,7 @@ final class SetAndQueue {
                 if (told.refused()) throw Vocabulary.unknown(told);
                 yield new FifoQueue.Action.Enqueue(told.asked().someText());
             }
-            case "dequeue" -> new FifoQueue.Action.Dequeue(told.ok() ? new Cell(told.answered().text(), 0) : told.refused() ? Cell.MISSING : null);
+            case "dequeue" -> new FifoQueue.Action.Dequeue(told.ok() ? new Cell(told.answered().text()) : told.refused() ? Cell.MISSING : null);
             default -> throw Vocabulary.unknown(told);
         };
     }

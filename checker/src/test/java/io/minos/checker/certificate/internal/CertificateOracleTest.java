@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.certificate.HistoryLines;
 import io.minos.checker.certificate.internal.search.CertificateSearch;
 import io.minos.checker.certificate.internal.search.SearchResult;
 import io.minos.checker.history.HistoryReader;
@@ -38,16 +39,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CertificateOracleTest {
     private static final int HISTORIES = Integer.getInteger("minos.histories", 500);
     private static final long ATTEMPTS_MAX = 5_000_000;
-    private static final Claim RELAXED = new Claim(false, Set.of(), Set.of());
 
-    private static SearchResult search(ParsedHistory history, Claim claim, List<AcceptedBug> accepted) {
-        var allowances = new Allowances(history, accepted);
-        return CertificateSearch.search(new ReplayScope(history, allowances, claim), allowances, Budget.unlimited(), ATTEMPTS_MAX);
+    private static SearchResult search(ParsedHistory history, List<AcceptedBug> accepted) {
+        return CertificateSearch.search(new ReplayScope(history, Claim.WHOLE, new Allowances(history, accepted)), Budget.unlimited(), ATTEMPTS_MAX);
     }
 
-    private static boolean accepts(ParsedHistory history, Claim claim, List<CertificateStep> steps, List<AcceptedBug> accepted) {
+    private static boolean accepts(ParsedHistory history, List<CertificateStep> steps, List<AcceptedBug> accepted) {
         try {
-            Proof.verify(history, new RunCertificate(history.fingerprint(), claim, steps), accepted);
+            Proof.verify(history, new RunCertificate(history.fingerprint(), Claim.WHOLE, steps), accepted);
             return true;
         } catch (Rejection e) {
             return false;
@@ -55,7 +54,7 @@ class CertificateOracleTest {
     }
 
     private static List<CertificateStep> certificate(SmallRun run) {
-        SearchResult result = search(run.parsed(), Claim.EXACT, List.of());
+        SearchResult result = search(run.parsed(), List.of());
         assertThat(result).as(() -> result + "\n" + run).isInstanceOf(SearchResult.Found.class);
         return ((SearchResult.Found) result).steps();
     }
@@ -66,11 +65,11 @@ class CertificateOracleTest {
         int legal = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
             var run = new SmallRun(seed, revisions, 8, true);
-            SearchResult result = search(run.parsed(), Claim.EXACT, List.of());
+            SearchResult result = search(run.parsed(), List.of());
 
             assertThat(result instanceof SearchResult.Found).as("seed %d:%n%s", seed, run).isEqualTo(run.isLegal());
             if (result instanceof SearchResult.Found found) {
-                assertThat(accepts(run.parsed(), Claim.EXACT, found.steps(), List.of())).as("seed %d", seed).isTrue();
+                assertThat(accepts(run.parsed(), found.steps(), List.of())).as("seed %d", seed).isTrue();
                 legal++;
             }
         }
@@ -84,7 +83,7 @@ class CertificateOracleTest {
         for (int seed = 0; seed < HISTORIES; seed++) {
             var run = new SmallRun(seed, revisions, seed % 10 == 0 ? 60 : 12, false, isSparse);
 
-            assertThat(accepts(run.parsed(), Claim.EXACT, certificate(run), List.of())).as("seed %d", seed).isTrue();
+            assertThat(accepts(run.parsed(), certificate(run), List.of())).as("seed %d", seed).isTrue();
         }
     }
 
@@ -106,7 +105,7 @@ class CertificateOracleTest {
             script.ok("range", "'prefix':'k/'", withoutBraces(store.perform("range", JsonNodeFactory.instance.objectNode(), 0)), store.revision);
             ParsedHistory history = HistoryLines.parse(HistoryReader.read(script.writeTo(directory)));
 
-            assertThat(search(history, Claim.EXACT, List.of())).as("seed %d", seed).isInstanceOf(SearchResult.Found.class);
+            assertThat(search(history, List.of())).as("seed %d", seed).isInstanceOf(SearchResult.Found.class);
         }
     }
 
@@ -128,7 +127,7 @@ class CertificateOracleTest {
                 List<CertificateStep> steps = mutated(right, run, random);
                 if (run.isLegal(steps)) continue;
                 illegal++;
-                assertThat(accepts(history, Claim.EXACT, steps, List.of())).as("seed %d, %s:%n%s", seed, steps, run).isFalse();
+                assertThat(accepts(history, steps, List.of())).as("seed %d, %s:%n%s", seed, steps, run).isFalse();
             }
         }
         assertThat(illegal).isGreaterThan(HISTORIES * 5);
@@ -157,33 +156,33 @@ class CertificateOracleTest {
             List<CertificateStep> steps = certificate(run);
             if (!run.corrupt(new Random(seed)) || run.isLegal(steps)) continue;
             changed++;
-            assertThat(accepts(run.parsed(), Claim.EXACT, steps, List.of())).as("seed %d:%n%s", seed, run).isFalse();
+            assertThat(accepts(run.parsed(), steps, List.of())).as("seed %d:%n%s", seed, run).isFalse();
         }
         assertThat(changed).isGreaterThan(HISTORIES);
     }
 
     /** An exhausted search makes a run INVALID, so the search must not miss a certificate that the verifier would accept. */
     @ParameterizedTest
-    @ValueSource(strings = {"durable", "except", "stale-read", "lost-update", "wrong-refusal", "duplicate-write", "failed-write-applied", "lost-write"})
+    @ValueSource(strings = {"durable", "except", "stale-read", "lost-update", "wrong-refusal", "duplicate-write", "failed-write-applied", "lost-write", "dirty-read"})
     void a_search_with_deviations_is_exhausted_only_if_no_list_of_steps_is_accepted(String allowed) {
         ObjectNode promises = JsonNodeFactory.instance.objectNode().put("durable", !allowed.equals("durable"));
         if (allowed.equals("except")) promises.putArray("except").add("kill");
-        List<AcceptedBug> accepted = Deviation.named(allowed).map(bug -> new AcceptedBug(bug, true)).stream().toList();
         int needingDeviations = 0;
         int exhausted = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
             var run = new SmallRun(seed, false, allowed.equals("except") ? 3 : 5, true).withFault(promises);
             ParsedHistory history = run.parsed();
-            SearchResult result = search(history, RELAXED, accepted);
+            List<AcceptedBug> accepted = Deviation.named(allowed).map(bug -> AcceptedBug.whenDisturbed(bug, history)).stream().toList();
+            SearchResult result = search(history, accepted);
             if (result instanceof SearchResult.Found found) {
-                assertThat(accepts(history, RELAXED, found.steps(), accepted)).as("seed %d", seed).isTrue();
+                assertThat(accepts(history, found.steps(), accepted)).as("seed %d", seed).isTrue();
                 if (!run.isLegal()) needingDeviations++;
             } else if (((SearchResult.Failed) result).isExhausted()) {
                 exhausted++;
                 var allowances = new Allowances(history, accepted);
-                var scope = new ReplayScope(history, allowances, RELAXED);
+                var scope = new ReplayScope(history, Claim.WHOLE, allowances);
                 List<CertificateStep> steps = new ArrayList<>();
-                assertThat(completes(new Replay(scope, allowances), scope, allowances, steps, 2)).as("seed %d, %s:%n%s", seed, steps, run).isFalse();
+                assertThat(completes(new Replay(scope), scope, allowances, steps, 2)).as("seed %d, %s:%n%s", seed, steps, run).isFalse();
             }
         }
         assertThat(needingDeviations).isPositive();
@@ -216,7 +215,7 @@ class CertificateOracleTest {
         for (RecordedOperation operation : scope.operations()) {
             steps.add(new CertificateStep.Perform(operation.id()));
             for (Deviation deviation : mayDeviate ? Deviation.values() : new Deviation[0]) {
-                boolean namesStep = Set.of(Deviation.STALE_READ, Deviation.LOST_UPDATE, Deviation.LOST_WRITE).contains(deviation);
+                boolean namesStep = Set.of(Deviation.STALE_READ, Deviation.LOST_UPDATE, Deviation.LOST_WRITE, Deviation.DIRTY_READ).contains(deviation);
                 for (int step = 1; step <= (namesStep ? replay.position() + 1 : 1); step++) {
                     for (Allowances.Window window : allowances.windows(deviation)) steps.add(new Deviate(deviation, operation.id(), window.fault(), step));
                 }

@@ -5,6 +5,8 @@ import static io.minos.checker.certificate.internal.Script.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.certificate.DeadEnd;
+import io.minos.checker.certificate.RunSearch;
 import io.minos.checker.certificate.internal.search.SearchResult;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
@@ -39,13 +41,13 @@ class CertificationTest {
     }
 
     /** @param history is given true for the impossible history, and false for its twin */
-    private CheckResult assertOnlyTwinIsProved(Function<Boolean, Script> history) {
+    private DeadEnd assertOnlyTwinIsProved(Function<Boolean, Script> history) {
         CheckResult twin = certificate(history.apply(false));
-        CheckResult wrong = certificate(history.apply(true));
+        History wrong = HistoryReader.read(history.apply(true).writeTo(directory));
 
         assertThat(twin.basis()).as(twin.reason()).contains(Basis.PROVED);
-        assertThat(wrong.verdict()).as(wrong.reason()).isEqualTo(Verdict.INVALID);
-        return wrong;
+        assertThat(Script.judge(wrong).verdict()).isEqualTo(Verdict.INVALID);
+        return RunSearch.of(wrong, Budget.unlimited()).deadEnd().orElseThrow();
     }
 
     @Test
@@ -59,19 +61,24 @@ class CertificationTest {
 
     @Test
     void a_key_that_has_expired_does_not_come_back() {
-        CheckResult wrong = assertOnlyTwinIsProved(comesBack -> new Script("").ok("lease-grant", "'lease':1,'ttl':1", "")
+        DeadEnd wrong = assertOnlyTwinIsProved(comesBack -> new Script("").ok("lease-grant", "'lease':1,'ttl':1", "")
                 .ok("lease-put", "'lease':1,'key':'l/1','value':'a'", "").ok("range", "'prefix':'l/'", "'count':1,'kvs':[" + kv("l/1", "a") + "]")
                 .sleep(2).ok("range", "'prefix':'l/'", "'count':0,'kvs':[]")
                 .ok("range", "'prefix':'l/'", comesBack ? "'count':1,'kvs':[" + kv("l/1", "a") + "]" : "'count':0,'kvs':[]"));
 
-        assertThat(wrong.anomalies()).singleElement().satisfies(anomaly -> assertThat(anomaly.key()).isEqualTo("l/1"));
-        assertThat(wrong.reason()).startsWith("No order of the operations explains every response.");
+        assertThat(wrong.mismatch().cell()).hasToString("l/1");
     }
 
     @Test
     void a_lease_without_keys_explains_no_revision() {
         assertOnlyTwinIsProved(wrong -> new Script("").write("r/x", "a", 2).ok("lease-grant", "'lease':1,'ttl':60", "", 2)
                 .write("r/x", "b", wrong ? 4 : 3).ok("lease-keep-alive", "'lease':1", "'ttl':60"));
+    }
+
+    @Test
+    void each_deletion_that_timed_out_needs_a_revision_of_its_own() {
+        assertOnlyTwinIsProved(wrong -> new Script("").write("r/x", "a", 2).write("r/y", "a", 3).timeOut("delete", "'key':'r/x'")
+                .timeOut("delete", "'key':'r/y'").ok("range", "'prefix':'r/'", "'count':0,'kvs':[]", wrong ? 4 : 5));
     }
 
     @Test
@@ -121,7 +128,7 @@ class CertificationTest {
         Function<Boolean, Script> history = wrong -> new Script(STRONGEST + "'durable':true,'except':['kill']}").write("r/x", "a").write("r/x", "b")
                 .fault("kill").sleep(600).read("r/x", "a").write("r/x", "c").write("r/x", "d").read("r/x", wrong ? "c" : "d");
 
-        assertThat(assertOnlyTwinIsProved(history).reason()).contains("guarantees allow under faults does not explain it");
+        assertThat(assertOnlyTwinIsProved(history).mismatch().cell()).hasToString("r/x");
         assertThat(certificate(history.apply(false)).facts()).containsKey("steps");
     }
 
@@ -236,7 +243,7 @@ class CertificationTest {
 
     private List<CheckResult> certified(Script script, UnaryOperator<SearchResult> bug, CheckResult... others) {
         History history = HistoryReader.read(script.writeTo(directory));
-        return Certification.addTo(List.of(others), history, history, HistoryLines.parse(history), Budget.unlimited(),
+        return Certification.addTo(List.of(others), history, history, Budget.unlimited(),
                 UnaryOperator.identity(), bug);
     }
 

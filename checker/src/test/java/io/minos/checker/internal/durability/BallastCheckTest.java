@@ -3,13 +3,13 @@ package io.minos.checker.internal.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.judge.OneCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.txn.ConsistencyModel;
@@ -68,9 +68,7 @@ class BallastCheckTest {
         GUARANTEES.get(level).writeTo(run);
         PlannedWorkloads.write(new BallastWorkload(), run);
 
-        CheckResult result = ExcusingCheck
-                .around(new BallastCheck(), ExcusingCheck.Scope.WHOLE_HISTORY, false, GUARANTEES.get(level))
-                .check(History.of(events), Budget.unlimited());
+        CheckResult result = OneCheck.judge(new BallastCheck(), History.of(events));
 
         assertThat(result.anomalies().isEmpty() ? result.verdict().name() : result.anomalies().get(0).kind())
                 .isEqualTo(expected);

@@ -49,7 +49,7 @@ class DirectDecisionTest {
     void a_queue_is_always_decided_as_by_enumeration(boolean fifo) {
         Draw<FifoQueue.Action> draw = (fresh, process) -> random.nextInt(4) == 0
                 ? new FifoQueue.Action.Enqueue("" + fresh)
-                : new FifoQueue.Action.Dequeue(random.nextInt(4) == 0 ? Cell.MISSING : Cell.of(older(fresh)));
+                : new FifoQueue.Action.Dequeue(random.nextInt(4) == 0 ? Cell.MISSING : new Cell(older(fresh)));
         assertThat(fifo ? undecided(new FifoQueue("q"), draw) : undecided(new UnorderedQueue("q"), draw)).isZero();
     }
 
@@ -120,9 +120,9 @@ class DirectDecisionTest {
         Draw<MultiRegister.Action> draw = (fresh, process) -> {
             List<MultiRegister.Part> parts = new ArrayList<>();
             for (int i = 1 + random.nextInt(3); i > 0; i--) {
-                Cell seen = random.nextInt(5) == 0 ? Cell.MISSING : Cell.of(older(fresh + 1) + "." + random.nextInt(2));
+                Cell seen = random.nextInt(5) == 0 ? Cell.MISSING : new Cell(older(fresh + 1) + "." + random.nextInt(2));
                 parts.add(new MultiRegister.Part("k" + random.nextInt(2), random.nextInt(6) > 0
-                        ? new Register.Action.Read(seen) : new Register.Action.Write(fresh + "." + i % 2, 0, null)));
+                        ? new Register.Action.Read(seen) : new Register.Action.Write(fresh + "." + i % 2, null)));
             }
             return new MultiRegister.Action(parts);
         };
@@ -134,10 +134,10 @@ class DirectDecisionTest {
         Draw<Register.Action> draw = (fresh, process) -> {
             String older = random.nextInt(5) == 0 ? null : older(fresh);
             return switch (random.nextInt(8)) {
-                case 0 -> new Register.Action.Write("" + fresh, 0, null);
-                case 1, 2 -> new Register.Action.Cas(older, "" + fresh, 0, true, null);
-                case 3, 4, 5 -> new Register.Action.Cas(older, "" + fresh, 0, false, null);
-                default -> new Register.Action.Read(new Cell(older, 0));
+                case 0 -> new Register.Action.Write("" + fresh, null);
+                case 1, 2 -> new Register.Action.Cas(older, "" + fresh, true, null);
+                case 3, 4, 5 -> new Register.Action.Cas(older, "" + fresh, false, null);
+                default -> new Register.Action.Read(new Cell(older));
             };
         };
         assertThat(undecided(new Register("x"), draw)).isLessThanOrEqualTo(0.01);

@@ -1,7 +1,6 @@
 package io.minos.checker.linear.justintime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Certificate;
@@ -27,15 +26,15 @@ class JustInTimeTest {
     private final List<Span<Action>> spans = new ArrayList<>();
 
     private JustInTimeTest write(String value, long invoked, long returned) {
-        return with(new Action.Write(value, 0, null), invoked, returned);
+        return with(new Action.Write(value, null), invoked, returned);
     }
 
     private JustInTimeTest read(String value, long invoked, long returned) {
-        return with(new Action.Read(Cell.of(value)), invoked, returned);
+        return with(new Action.Read(new Cell(value)), invoked, returned);
     }
 
     private JustInTimeTest cas(String expect, String value, long invoked, long returned) {
-        return with(new Action.Cas(expect, value, 0, true, null), invoked, returned);
+        return with(new Action.Cas(expect, value, true, null), invoked, returned);
     }
 
     private JustInTimeTest with(Action action, long invoked, long returned) {
@@ -136,13 +135,6 @@ class JustInTimeTest {
         for (int i = 0; i < 8; i++) write("v" + i, i, 20 + i);
         read("nobody's", 50, 51);
         assertThat(engine.check(spans, MODEL, Budget.unlimited())).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> assertThat(found.states()).hasSizeBetween(1, 5));
-    }
-
-    @ParameterizedTest
-    @MethodSource("engines")
-    void ranks_are_refused(Engine engine) {
-        spans.add(new Span<>(0, 0, 1, new Action.Read(Cell.MISSING), Span.Rank.of(2)));
-        assertThatThrownBy(() -> engine.check(spans, MODEL, Budget.unlimited())).isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest

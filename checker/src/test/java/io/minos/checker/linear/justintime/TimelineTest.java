@@ -140,8 +140,8 @@ class TimelineTest {
 
     @Test
     void values_that_nobody_can_tell_apart_any_more_are_one() {
-        List<Span<Action>> three = List.of(new Span<>(0, 0, 1, new Action.Write("a", 0, null)), new Span<>(1, 2, 3, new Action.Write("b", 0, null)),
-                new Span<>(2, 4, 5, new Action.Write("c", 0, null)), new Span<>(3, 6, 7, new Action.Read(Cell.of("b"))));
+        List<Span<Action>> three = List.of(new Span<>(0, 0, 1, new Action.Write("a", null)), new Span<>(1, 2, 3, new Action.Write("b", null)),
+                new Span<>(2, 4, 5, new Action.Write("c", null)), new Span<>(3, 6, 7, new Action.Read(new Cell("b"))));
         Timeline<Cell, Action> line = new Timeline<>(three, MODEL);
         for (int round = 0; round < 2; round++) {
             line.seek(6);

@@ -69,8 +69,8 @@ final class UniqueValuesTest {
 
     @Test
     void two_that_replaced_the_same_value_are_both_named() {
-        List<Span<Action>> spans = List.of(new Span<>(1, 0, 1, new Action.Write("a", 0, null)),
-                new Span<>(2, 2, 5, new Action.Cas("a", "b", 0, true, null)), new Span<>(3, 3, 6, new Action.Cas("a", "c", 0, true, null)));
+        List<Span<Action>> spans = List.of(new Span<>(1, 0, 1, new Action.Write("a", null)),
+                new Span<>(2, 2, 5, new Action.Cas("a", "b", true, null)), new Span<>(3, 3, 6, new Action.Cas("a", "c", true, null)));
         assertThat(new UniqueValues(NOBODY).check(spans, REGISTER, Budget.unlimited())).isInstanceOfSatisfying(Finding.NotLinearizable.class, found -> {
             assertThat(found.blocked()).extracting(Finding.Blocked::id).containsExactlyInAnyOrder(2L, 3L);
             assertThat(found.blocked().get(0).why()).contains("cas x a→b", "cas x a→c", "replaced as well");
@@ -82,11 +82,10 @@ final class UniqueValuesTest {
         return List.of(
                 List.of(write, write(2, 2, 3, "a")),
                 List.of(write, new Span<>(2, 2, 3, new Action.Delete(null, null))),
-                List.of(write, new Span<>(2, 2, 3, new Action.Cas("b", "c", 0, false, null))),
-                List.of(write, new Span<>(2, 2, 3, new Action.Read(Cell.of("a")), Span.Rank.of(4))));
+                List.of(write, new Span<>(2, 2, 3, new Action.Cas("b", "c", false, null))));
     }
 
-    /** A value written twice; a delete; an answer that only says what was not there; a rank. */
+    /** A value written twice; a delete; an answer that only says what was not there. */
     @ParameterizedTest
     @MethodSource("notForZones")
     void what_zones_cannot_decide_is_left_to_the_other_engine(List<Span<Action>> spans) {
@@ -144,15 +143,15 @@ final class UniqueValuesTest {
     }
 
     private static Span<Action> write(long id, long invoked, long returned, String value) {
-        return new Span<>(id, invoked, returned, new Action.Write(value, 0, null));
+        return new Span<>(id, invoked, returned, new Action.Write(value, null));
     }
 
     private static Span<Action> read(long id, long invoked, long returned, String value) {
-        return new Span<>(id, invoked, returned, new Action.Read(Cell.of(value)));
+        return new Span<>(id, invoked, returned, new Action.Read(new Cell(value)));
     }
 
     private static Span<Action> cas(long id, long invoked, long returned, String expect, String value) {
-        return new Span<>(id, invoked, returned, new Action.Cas(expect, value, 0, true, null));
+        return new Span<>(id, invoked, returned, new Action.Cas(expect, value, true, null));
     }
 
     /** Of a register that is one; every second history tells one lie. */
@@ -173,7 +172,7 @@ final class UniqueValuesTest {
             Cell seen = i == lie ? values.get(random.nextInt(values.size())) : now;
             boolean unknown = one.unknown() && one.kind() > 3;
             boolean happens = !unknown || random.nextBoolean();
-            Cell next = one.kind() <= 3 ? now : Cell.of("v" + i);
+            Cell next = one.kind() <= 3 ? now : new Cell("v" + i);
             spans.add(new Span<>(i, one.invoked(), unknown ? Span.NEVER : one.returned(), action(one.kind(), seen, next, unknown)));
             if (happens && (one.kind() < 6 || seen.equals(now))) now = next;
             values.add(now);
@@ -183,7 +182,7 @@ final class UniqueValuesTest {
 
     private static Action action(int kind, Cell seen, Cell next, boolean unknown) {
         if (kind <= 3) return new Action.Read(seen);
-        if (kind < 6) return new Action.Write(next.value(), 0, null);
-        return new Action.Cas(seen.value(), next.value(), 0, unknown ? null : Boolean.TRUE, null);
+        if (kind < 6) return new Action.Write(next.value(), null);
+        return new Action.Cas(seen.value(), next.value(), unknown ? null : Boolean.TRUE, null);
     }
 }

@@ -1,6 +1,5 @@
 package io.minos.reports.internal.finding;
 
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.internal.liveness.LeakCheck;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.NodeLogs;
@@ -12,6 +11,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
+import io.minos.checker.verdict.Shapes;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
@@ -134,7 +134,7 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
 
     /** Returns whether it shows a sum that no choice among the requested additions gives, so no loss explains it. */
     boolean isNeverAdded() {
-        return ExcusingCheck.NEVER_ADDED.equals(Objects.requireNonNullElse(anomaly.variant(), anomaly.kind()));
+        return Shapes.NEVER_ADDED.equals(Objects.requireNonNullElse(anomaly.variant(), anomaly.kind()));
     }
 
     /** Returns the cause with the beginning of a crash's line, as baselines with facts first had it. */

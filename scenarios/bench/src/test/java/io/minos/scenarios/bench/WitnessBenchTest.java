@@ -2,6 +2,7 @@ package io.minos.scenarios.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.certificate.RunSearch;
 import io.minos.checker.check.Check;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -33,8 +34,7 @@ class WitnessBenchTest {
             CheckResult result = check.check(history, Budget.unlimited());
             assertThat(result.verdict()).as("%s", result).isEqualTo(check.concerns(history) ? Verdict.VALID : Verdict.UNKNOWN);
         }
-        CheckResult txn = CheckRegistry.named(List.of("linearizable-txn"), Map.of()).get(0).check(history, Budget.unlimited());
-        assertThat(txn.facts()).containsEntry("decidedBy", "revision witness");
+        assertThat(RunSearch.of(history, Budget.unlimited()).proof()).isPresent();
     }
 
     @Test

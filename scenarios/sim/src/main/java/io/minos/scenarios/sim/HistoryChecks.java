@@ -4,11 +4,12 @@ import io.minos.checker.check.Check;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.logs.InnerPromises;
-import io.minos.checker.linear.Budget;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Optional;
 final class HistoryChecks {
     private static final long STEPS_MAX = 20_000_000;
     private static final long WORDS_MAX = 8L << 20;
+    private static final Judge JUDGE = new Judge(Runnable::run, Duration.ZERO, WORDS_MAX).countingSteps(STEPS_MAX);
 
     /** @param doubts of the checks that could not decide, a line each */
     record Ruling(Optional<Violation> violation, List<String> doubts) {}
@@ -33,20 +35,20 @@ final class HistoryChecks {
     static Ruling judge(List<Event> events, List<String> names, double driftMax) {
         History history = History.of(events);
         List<String> doubts = new ArrayList<>();
-        Optional<Violation> violation = Optional.empty();
+        List<Check> checks = new ArrayList<>();
         for (Check check : CheckSelection.forSimulation(history, names, driftMax).checks()) {
-            if (!check.concerns(history)) {
-                // The check of the simulator's own invariants has judged already, step by step.
-                if (!check.name().equals(InnerPromises.NAME)) {
-                    doubts.add(check.name() + ": the scenario names this check, but its history has nothing for it");
-                }
-                continue;
+            if (check.concerns(history)) {
+                checks.add(check);
+            } else if (!check.name().equals(InnerPromises.NAME)) { // The simulator has checked its invariants, step by step.
+                doubts.add(check.name() + ": the scenario names this check, but its history has nothing for it");
             }
-            CheckResult result = check.check(history, Budget.ofSteps(STEPS_MAX, WORDS_MAX));
+        }
+        Optional<Violation> violation = Optional.empty();
+        for (CheckResult result : JUDGE.upToViolation(history, new CheckSelection(checks, List.of()))) {
             if (result.verdict() == Verdict.INVALID && violation.isEmpty()) {
-                violation = Optional.of(new Violation(check.name(), detail(result)));
+                violation = Optional.of(new Violation(result.check(), detail(result)));
             } else if (result.verdict() == Verdict.UNKNOWN) {
-                doubts.add(check.name() + ": " + result.reason());
+                doubts.add(result.check() + ": " + result.reason());
             }
         }
         return new Ruling(violation, doubts);

@@ -162,11 +162,11 @@ class RewordedHistoryTest {
     void an_excused_violation_is_recorded_with_its_fault_and_its_period() {
         Script run = new Script();
         Guarantees.UNSTATED.without("power-cut").writeTo(run.header);
-        run.inject(spec(FaultKind.POWER_CUT)).heal().readNothing();
+        run.inject(spec(FaultKind.POWER_CUT)).heal().readNothing().readFirstWrite();
 
         assertThat(excuses(run.judge(run.events))).isNotEmpty().allSatisfy(ofCheck -> assertThat((List<?>) ofCheck)
                 .singleElement().usingRecursiveComparison().ignoringFields("what").isEqualTo(Map.of(
-                        "subject", "violation", "what", "", "nanos", 7 * SECOND, "fault", "f1", "fromNanos", 3 * SECOND,
+                        "subject", "violation", "what", "", "nanos", 9 * SECOND, "fault", "f1", "fromNanos", 3 * SECOND,
                         "toNanos", 15 * SECOND, "because", "the guarantees do not cover the fault")));
     }
 
@@ -292,6 +292,12 @@ class RewordedHistoryTest {
             record("0", "n1", Event.Type.INVOKE, F.WRITE, value, null, null);
             record("0", "n1", succeeds ? Event.Type.OK : Event.Type.FAIL, F.WRITE, value,
                     succeeds ? null : "connection-refused", null);
+            return this;
+        }
+
+        Script readFirstWrite() {
+            record("0", "n1", Event.Type.INVOKE, F.READ, object().put("key", "r/1"), null, null);
+            record("0", "n1", Event.Type.OK, F.READ, object().put("key", "r/1").<ObjectNode>set("kv", events.get(1).value()), null, null);
             return this;
         }
 

@@ -5,10 +5,10 @@ import io.minos.verifier.internal.action.Instruction;
 import io.minos.verifier.internal.action.KeyInstructions;
 import io.minos.verifier.internal.action.LeaseInstructions;
 import io.minos.verifier.internal.action.ObjectInstructions;
+import io.minos.verifier.internal.action.QueueInstructions;
 import io.minos.verifier.internal.action.RangeQuery;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.history.RecordedOperation.Outcome;
-import io.minos.verifier.internal.replay.Allowances;
 import io.minos.verifier.internal.replay.CertificateStep;
 import io.minos.verifier.internal.replay.Deviation;
 import io.minos.verifier.internal.replay.ReplayScope;
@@ -39,17 +39,16 @@ final class Candidates {
     private final List<Candidate> all = new ArrayList<>();
     private final Map<Cell, List<Candidate>> optionalWriters = new HashMap<>();
     private final Map<Long, Candidate> expiries = new HashMap<>();
-    private final Map<Long, Candidate> writersById = new HashMap<>();
     private final Map<Long, Set<String>> keysOfLeases = new TreeMap<>();
     private final Map<Long, Integer> grants = new TreeMap<>();
     private final Set<String> rewrittenKeys = new HashSet<>();
     private final Set<Deviation> allowed = new HashSet<>();
 
-    Candidates(ReplayScope scope, Allowances allowances, SequentialStore store) {
+    Candidates(ReplayScope scope, SequentialStore store) {
         this.store = store;
         contract = scope.contract();
         for (Deviation deviation : Deviation.values()) {
-            if (!scope.claim().exact() && allowances.allows(deviation)) allowed.add(deviation);
+            if (scope.allowances().allows(deviation)) allowed.add(deviation);
         }
         Set<String> written = new HashSet<>();
         scope.operations().forEach(operation -> operation.instruction()
@@ -78,10 +77,8 @@ final class Candidates {
         return expiries.get(lease);
     }
 
-    /** Returns what the loss of an operation's writes can change. */
-    Footprint footprintOfLoss(long operation) {
-        Candidate writer = writersById.get(operation);
-        return writer == null ? Footprint.NONE : writer.footprint;
+    boolean mayLose() {
+        return allows(Deviation.LOST_WRITE) || allows(Deviation.DIRTY_READ);
     }
 
     private void register(RecordedOperation operation, Instruction part, Set<String> written) {
@@ -127,9 +124,9 @@ final class Candidates {
         candidate.revision = contract.revisions() && !operation.serializable() ? operation.revision() : 0;
         candidate.isHarmless = isDue && candidate.footprint.writes().isEmpty();
         candidate.blamesAllCells = isRefused || !isDue;
+        candidate.makesRevision = isDue && !isRefused && certainlyChangesKeys(operation.instruction());
         Candidate reader = candidate;
         for (Instruction part : parts) {
-            candidate.makesRevision |= isDue && !isRefused && certainlyChangesKeys(part);
             candidate.blamesAllCells |= isAboutSeveralKeys(part);
             // A renewal that comes early only postpones an expiry that must follow it anyway.
             candidate.isHarmless |= part instanceof LeaseInstructions.Renew
@@ -145,13 +142,22 @@ final class Candidates {
         add(candidate, isRefused ? List.of() : parts);
     }
 
+    /** Returns whether a request that was answered and not refused has changed a key. */
     private static boolean certainlyChangesKeys(Instruction part) {
-        return part instanceof KeyInstructions.Delete delete ? delete.deleted() > 0 : part.writes()
-                && part.keys() != null;
+        return switch (part) {
+            case Instruction.Sequence(List<Instruction> parts) -> parts.stream().anyMatch(Candidates::certainlyChangesKeys);
+            case Branch branch -> (Boolean.FALSE.equals(branch.succeeded()) || certainlyChangesKeys(branch.success()))
+                    && (Boolean.TRUE.equals(branch.succeeded()) || certainlyChangesKeys(branch.failure()));
+            case ObjectInstructions.Transfer transfer -> Boolean.TRUE.equals(transfer.succeeded());
+            case KeyInstructions.Delete delete -> delete.deleted() > 0;
+            case QueueInstructions.Refuse _ -> true;
+            default -> part.writes() && part.keys() != null;
+        };
     }
 
     private static boolean isAboutSeveralKeys(Instruction part) {
-        return part instanceof RangeQuery || part instanceof KeyInstructions.Owner
+        return part instanceof RangeQuery || part instanceof QueueInstructions.Owner
+                || part instanceof QueueInstructions.Leader || part instanceof QueueInstructions.Acquired
                 || part instanceof ObjectInstructions.Transfer
                 || (part instanceof KeyInstructions.Delete delete && !delete.keys().isSingleKey())
                 || (part instanceof Branch branch && (!Boolean.TRUE.equals(branch.succeeded())
@@ -184,9 +190,6 @@ final class Candidates {
         }
         needs.addSupplier(candidate, parts);
         all.add(candidate);
-        if (allows(Deviation.LOST_WRITE) && candidate.operation != null && !candidate.footprint.writes().isEmpty()) {
-            writersById.put(candidate.operation.id(), candidate);
-        }
         if (candidate.isDue) {
             candidate.number = due.size();
             due.add(candidate);

@@ -5,7 +5,6 @@ import io.minos.checker.certificate.internal.search.SearchResult.Obstacle;
 import io.minos.checker.linear.Budget;
 import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.replay.Allowances;
 import io.minos.verifier.internal.replay.CertificateStep;
 import io.minos.verifier.internal.replay.ReplayScope;
 import io.minos.verifier.internal.store.Cell;
@@ -94,8 +93,8 @@ public final class CertificateSearch {
     }
 
     /** @param attemptsMax how many steps the search may try, beside the limits of the budget */
-    public static SearchResult search(ReplayScope scope, Allowances allowances, Budget budget, long attemptsMax) {
-        var search = new CertificateSearch(new SearchState(scope, allowances, budget, attemptsMax));
+    public static SearchResult search(ReplayScope scope, Budget budget, long attemptsMax) {
+        var search = new CertificateSearch(new SearchState(scope, budget, attemptsMax));
         try {
             boolean found = search.pass(REFILLS_BEFORE_SCHEDULE);
             if (!found && search.refills > REFILLS_BEFORE_SCHEDULE) {

@@ -31,7 +31,7 @@ final class Deviations {
         List<RecordedOperation> all = state.scope.operations();
         RecordedOperation operation = all.get(SequentialStore.countWhile(all, one -> one.id() < step.operation()));
         long now = state.deadline().nanos();
-        return state.allowances.windows(step.deviation()).stream()
+        return state.scope.allowances().windows(step.deviation()).stream()
                 .filter(window -> window.fromNanos() <= now && window.admits(step.deviation(), operation))
                 .max(Comparator.comparingLong(Window::toNanos))
                 .map(window -> new Deviate(step.deviation(), step.operation(), window.fault(), step.step()))
@@ -43,7 +43,7 @@ final class Deviations {
      * operation began in the step's window, or if since then only refused conditions have depended on the cell.
      */
     static boolean mayFitEarlier(SearchState state, Candidate urgent, Deviate step, Cell cell) {
-        long end = state.allowances.windows(step.deviation()).stream().filter(one -> one.fault() == step.fault())
+        long end = state.scope.allowances().windows(step.deviation()).stream().filter(one -> one.fault() == step.fault())
                 .mapToLong(Window::toNanos).max().orElse(Long.MIN_VALUE);
         if (Objects.requireNonNull(urgent.operation).invoked().nanos() <= end) return true;
         boolean hasRefusal = false;
@@ -101,21 +101,28 @@ final class Deviations {
         return positions.descendingSet();
     }
 
-    /** Returns the losses that bring a key closer to what a blocked candidate needs. */
-    static List<Candidate> losses(SearchState state, String key, Candidate blocked) {
-        KeyVersion top = state.candidates.allows(Deviation.LOST_WRITE) ? state.store.version(key, View.PRESENT) : null;
+    /** Returns the losses that bring a cell closer to what a blocked candidate needs. */
+    static List<Candidate> losses(SearchState state, Cell cell, Candidate blocked) {
+        if (!state.candidates.mayLose()) return List.of();
+        if (cell instanceof Cell.OfKey(String key)) return losses(state, key, blocked);
+        SequentialStore.LeaseVersion last = cell instanceof Cell.OfLease(long id) ? state.store.leaseVersion(id, 0) : null;
+        return last == null ? List.of() : loss(state, last.operation(), last.position(), List.of());
+    }
+
+    private static List<Candidate> losses(SearchState state, String key, Candidate blocked) {
+        KeyVersion top = state.store.version(key, View.PRESENT);
         if (top == null) return List.of();
-        if (blocked.step instanceof Deviate loss && loss.deviation() == Deviation.LOST_WRITE) {
+        if (blocked.step instanceof Deviate loss && loss.deviation().undoes()) {
             // A deletion that was read after the window can still be lost, if the puts before it are lost first.
             return state.store.versions(key).stream().filter(version -> version.position() == loss.step()
                     && version.entry() == null)
                     .map(state.store::beneath).filter(Objects::nonNull)
-                    .flatMap(version -> loss(state, version, List.of()).stream()).toList();
+                    .flatMap(version -> loss(state, version.operation(), version.position(), List.of()).stream()).toList();
         }
         List<ValueNeeds.Need> needs = blocked.needs.stream().filter(need -> need.cell.equals(new Cell.OfKey(key)))
                 .limit(1).toList();
-        return needs.isEmpty() || liesBeneath(state.store, top, needs.get(0).value) ? loss(state, top, needs)
-                : List.of();
+        return needs.isEmpty() || liesBeneath(state.store, top, needs.get(0).value)
+                ? loss(state, top.operation(), top.position(), needs) : List.of();
     }
 
     private static boolean liesBeneath(SequentialStore store, KeyVersion top, @Nullable String value) {
@@ -124,11 +131,11 @@ final class Deviations {
                 && !store.isLost(version, View.PRESENT));
     }
 
-    private static List<Candidate> loss(SearchState state, KeyVersion version, List<ValueNeeds.Need> restored) {
-        if (version.operation() == KeyVersion.NO_OPERATION) return List.of();
-        var loss = new Candidate(new Deviate(Deviation.LOST_WRITE, version.operation(), 0, version.position()), null,
-                false,
-                state.candidates.footprintOfLoss(version.operation()));
+    /** Where both kinds of loss are allowed, the milder one names the step. */
+    private static List<Candidate> loss(SearchState state, long operation, int position, List<ValueNeeds.Need> restored) {
+        Deviate step = new Deviate(Deviation.DIRTY_READ, operation, 0, position);
+        if (withFault(state, step) == null) step = new Deviate(Deviation.LOST_WRITE, operation, 0, position);
+        var loss = new Candidate(step, null, false, state.taken.get(position - 1).footprint);
         loss.supplies = restored;
         return List.of(loss);
     }

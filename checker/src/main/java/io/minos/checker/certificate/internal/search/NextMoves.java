@@ -116,7 +116,7 @@ final class NextMoves {
         if (hasWatches) return candidate;
         boolean isUnreadPut = (operation.f().equals("write") || operation.f().equals("add"))
                 && !candidate.supplies.isEmpty()
-                && !isWanted(candidate) && state.scope.claim().exact();
+                && !isWanted(candidate) && state.scope.isExact();
         return isUnreadPut ? candidate.footprint.writes() : operation.instruction();
     }
 
@@ -130,8 +130,8 @@ final class NextMoves {
         long revision = state.store.revision();
         RevisionHints hints = state.candidates.hints;
         if (hints != null && candidate.revision > revision && !mayMakeNext(candidate, hints)) {
-            blocked(candidate, new Mismatch(Cell.REVISION, () -> "no change brings the store from revision " + revision
-                    + " to its revision " + candidate.revision));
+            blocked(candidate, new Mismatch(Cell.REVISION, Mismatch.Field.GAP,
+                    () -> "no change brings the store from revision " + revision + " to its revision " + candidate.revision));
             return;
         }
         CertificateStep step = candidate.deviation() == null ? candidate.step
@@ -192,13 +192,14 @@ final class NextMoves {
     /** The operation that has to wait for a revision is seldom the one that is wrong. */
     private void report(RecordedOperation operation, Mismatch mismatch) {
         boolean isOfRevision = mismatch.cell().equals(Cell.REVISION) && operation.refusal() == null;
-        if (obstacle == null || (obstacle.cause().cell().equals(Cell.REVISION) && !isOfRevision)) {
+        if (obstacle == null || (obstacle.cause().cell().equals(Cell.REVISION) && !isOfRevision)
+                || (obstacle.cause().field() == Mismatch.Field.GAP && mismatch.field() == Mismatch.Field.REVISION)) {
             obstacle = new SearchResult.Obstacle(operation, mismatch);
         }
     }
 
     private void addDeviations(Candidate candidate) {
-        if (state.scope.claim().exact()) return;
+        if (state.scope.isExact()) return;
         if (!candidate.isDue && !isThorough && !isWanted(candidate)) {
             isIncomplete = true;
             return;
@@ -225,7 +226,7 @@ final class NextMoves {
             if (other.footprint.writes().contains(cell)) consider(other);
         }
         state.candidates.optionalWriters(cell).forEach(this::consider);
-        if (cell instanceof Cell.OfKey key) Deviations.losses(state, key.key(), blocked).forEach(this::consider);
+        Deviations.losses(state, cell, blocked).forEach(this::consider);
     }
 
     private void considerConflicting(Candidate candidate) {
@@ -244,7 +245,7 @@ final class NextMoves {
             for (Candidate other : state.candidates.optionalWriters(cell)) {
                 if (other.invoked() >= deadline.index()) break;
                 boolean isFutile = isOverwrittenWithoutTrace(other, cell, candidate);
-                if (other.isTaken || (isFutile && state.scope.claim().exact())) continue;
+                if (other.isTaken || (isFutile && state.scope.isExact())) continue;
                 if (isThorough || (!isFutile && other.deviation() == null && other.operation != null && isWanted(other))) consider(other);
                 else isIncomplete = true;
             }
@@ -262,8 +263,19 @@ final class NextMoves {
     private boolean considerAtPresentRevision() {
         Candidate lowest = state.lowestRevision();
         if (lowest == null || lowest.revision > state.store.revision()) return false;
-        consider(lowest);
+        considerDue(lowest);
         return true;
+    }
+
+    /** Considers an operation without which the store cannot go on. If real time does not let it come next, it is the wrong one. */
+    private void considerDue(Candidate due) {
+        if (due.isTaken || state.isOpen(due)) {
+            consider(due);
+        } else if (urgent.revision != 0) {
+            report(Objects.requireNonNull(due.operation), new Mismatch(Cell.REVISION, Mismatch.Field.REVISION,
+                    () -> "it has the revision " + due.revision + ", but " + urgent.operation + " had been answered with revision "
+                            + urgent.revision + " before it was sent"));
+        }
     }
 
     /** Considers every way to the next revision. */
@@ -274,7 +286,7 @@ final class NextMoves {
         long next = state.store.revision() + 1;
         Candidate maker = hints.maker(next);
         if (maker != null) {
-            consider(maker);
+            considerDue(maker);
             return;
         }
         cells.add(Cell.REVISION);
@@ -316,7 +328,7 @@ final class NextMoves {
         Candidate passed = lowest != null && lowest.revision < revision ? lowest : maker != null && !maker.isTaken
                 ? maker : null;
         if (passed != null && candidate.isDue) {
-            report(Objects.requireNonNull(passed.operation), new Mismatch(Cell.REVISION,
+            report(Objects.requireNonNull(passed.operation), new Mismatch(Cell.REVISION, Mismatch.Field.REVISION,
                     () -> "it has the revision " + passed.revision + ", but " + candidate.operation
                     + " has made revision " + revision + " before it"));
         }
@@ -350,7 +362,7 @@ final class NextMoves {
         boolean isOfKeysOnly = candidate.footprint.writes().stream().allMatch(Cell.OfKey.class::isInstance);
         boolean isLoss = candidate.operation == null && candidate.deviation() != null;
         if (!candidate.isDue && isOfKeysOnly && !isLoss && state.lastChanges().isEmpty()) return null;
-        if (isDoomed && state.scope.claim().exact()) return null;
+        if (isDoomed && state.scope.isExact()) return null;
         long lastRead = candidate.supplies.stream().map(need -> need.readers == 0 ? null : need.lastReader)
                 .mapToLong(reader -> reader == null ? -1 : reader.invoked()).max().orElse(-1);
         if (candidate == urgent) return new Move(candidate, step, isDoomed, Rank.DUE, 0);
@@ -390,7 +402,7 @@ final class NextMoves {
         if (unmet == null) return false;
         RecordedOperation reader = Objects.requireNonNull(unmet.lastReader).operation;
         RecordedOperation cause = candidate.operation;
-        if (reader != null && cause != null && candidate.isDue && state.scope.claim().exact()) {
+        if (reader != null && cause != null && candidate.isDue && state.scope.isExact()) {
             obstacle = new SearchResult.Obstacle(reader, new Mismatch(unmet.cell, () -> "it needs " + unmet.cell
                     + (unmet.cell instanceof Cell.OfLease ? " to exist" : unmet.value == null ? " to be absent"
                     : " to be \"" + unmet.value + '"')

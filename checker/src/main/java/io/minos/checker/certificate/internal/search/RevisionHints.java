@@ -5,6 +5,7 @@ import io.minos.verifier.internal.action.Comparison;
 import io.minos.verifier.internal.action.EntryField;
 import io.minos.verifier.internal.action.Instruction;
 import io.minos.verifier.internal.action.KeyInstructions;
+import io.minos.verifier.internal.action.QueueInstructions;
 import io.minos.verifier.internal.action.RangeQuery;
 import io.minos.verifier.internal.action.RevisionInstructions;
 import io.minos.verifier.internal.action.WatchDelivery;
@@ -148,10 +149,15 @@ final class RevisionHints {
         } else if (part instanceof KeyInstructions.Listing listing) {
             listing.shown().forEach(this::shown);
             if (revision != 0 && !sightings.isEmpty()) listings.add(new Listed(revision, listing));
-        } else if (part instanceof KeyInstructions.Owner owner) {
+        } else if (part instanceof QueueInstructions.Owner owner) {
             shown(owner.owner());
             if (owner.owner() != null) sighted(owner.owner().key(), revision, owner.owner());
             changed(owner.contender(), owner.create());
+        } else if (part instanceof QueueInstructions.Leader leader && leader.shown() != null) {
+            shown(leader.shown());
+            sighted(leader.shown().key(), revision, leader.shown());
+        } else if (part instanceof QueueInstructions.Acquired acquired && acquired.exists()) {
+            required(KeySpan.of(acquired.candidate()), revision, Objects::nonNull);
         } else if (part instanceof RangeQuery query && query.page() != null) {
             for (KeyEntry entry : query.page().entries()) {
                 changed(entry.key(), entry.create());

@@ -6,7 +6,6 @@ import io.minos.verifier.internal.action.KeyInstructions;
 import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.history.RecordedOperation.Moment;
-import io.minos.verifier.internal.replay.Allowances;
 import io.minos.verifier.internal.replay.CertificateStep;
 import io.minos.verifier.internal.replay.Deviation;
 import io.minos.verifier.internal.replay.Replay;
@@ -40,7 +39,6 @@ final class SearchState {
     }
 
     final ReplayScope scope;
-    final Allowances allowances;
     final StoreContract contract;
     final SequentialStore store;
     final Journal journal;
@@ -65,23 +63,22 @@ final class SearchState {
     private long hash;
     private long attemptsLeft;
 
-    SearchState(ReplayScope scope, Allowances allowances, Budget budget, long attemptsMax) {
+    SearchState(ReplayScope scope, Budget budget, long attemptsMax) {
         this.scope = scope;
-        this.allowances = allowances;
         this.budget = budget;
         attemptsLeft = attemptsMax;
         contract = scope.contract();
-        replay = new Replay(scope, allowances);
+        replay = new Replay(scope);
         store = replay.store();
         journal = store.journal();
-        candidates = new Candidates(scope, allowances, store);
+        candidates = new Candidates(scope, store);
         byInvocation = new DueList(candidates.due, any -> true, Comparator.comparingLong(Candidate::invoked));
         byCompletion = new DueList(candidates.due, any -> true, Comparator.comparingLong(Candidate::completed));
         byRevision = new DueList(candidates.due, one -> one.revision != 0,
                 Comparator.comparingLong(one -> one.revision));
         forgetsPast = !contract.revisions() && !candidates.allows(Deviation.STALE_READ)
                 && !candidates.allows(Deviation.LOST_UPDATE)
-                && !candidates.allows(Deviation.LOST_WRITE) && !has(OperationFamily.WATCHES)
+                && !candidates.mayLose() && !has(OperationFamily.WATCHES)
                 && !has(OperationFamily.LOCKS);
     }
 
@@ -209,7 +206,8 @@ final class SearchState {
             if (cell instanceof Cell.OfLease lease) {
                 SequentialStore.LiveLease live = store.lease(lease.id());
                 journal.set(liveLeases, lease.id(), live == null ? null : candidates.expiry(lease.id()));
-                setHashPart(cell, live == null ? 0 : mix(live.livesUntilNanos(), live.ttlSeconds()));
+                long present = live == null ? 0 : mix(live.livesUntilNanos(), live.ttlSeconds());
+                setHashPart(cell, candidates.mayLose() ? mix(hashParts.getOrDefault(cell, 0L), present) : present);
             } else if (cell instanceof Cell.OfKey key && forgetsPast) {
                 KeyEntry entry = store.get(key.key(), SequentialStore.View.PRESENT);
                 setHashPart(cell, entry == null ? 0 : mix(digest(entry.value()), entry.lease()));

@@ -77,7 +77,7 @@ public final class ListAppendCheck extends WorkloadCheck {
         if (isolation.verdict() == Verdict.INVALID) {
             // The search shows one contradiction, and a fault that the guarantees exclude may excuse just that one.
             boolean onlyShowsLoss = isolation.anomalies().get(0).kind().equals("lost");
-            if (LossWindows.of(history).isEmpty() && (onlyShowsLoss || guarantees.allowsExcuses())) compareFinalReads(performed, ruling);
+            if (onlyShowsLoss || guarantees.allowsExcuses()) compareFinalReads(performed, LossWindows.of(history), ruling);
             if (!ruling.hasAnomalies()) return isolation;
             if (!onlyShowsLoss) ruling.include(isolation);
             return ruling.result("");
@@ -114,7 +114,7 @@ public final class ListAppendCheck extends WorkloadCheck {
         return Objects.requireNonNullElse(txn.lists(), List.<ObjectAction.Elements>of()).iterator();
     }
 
-    private static void compareFinalReads(List<Performed> performed, Ruling ruling) {
+    private static void compareFinalReads(List<Performed> performed, LossWindows windows, Ruling ruling) {
         Map<ObjectAction.ListOp, Operation> aborted = abortedAppends(performed);
         for (Performed read : performed) {
             if (!read.isFinalRead() || !(read.action() instanceof ObjectAction.ListTxn all)) continue;
@@ -123,7 +123,7 @@ public final class ListAppendCheck extends WorkloadCheck {
             all.ops().forEach(op -> found.put(op.key(), new HashSet<>(lists.next().elements())));
             for (Performed one : performed) {
                 Operation request = one.operation();
-                boolean before = request.ok() && request.completed() < read.operation().index();
+                boolean before = request.ok() && request.completed() < read.operation().index() && windows.mayUndo(request).isEmpty();
                 if (!before || !(one.action() instanceof ObjectAction.ListTxn txn)) continue;
                 txn.ops().stream().filter(op -> !op.isRead() && found.containsKey(op.key()))
                         .filter(op -> !found.get(op.key()).contains(op.append()))

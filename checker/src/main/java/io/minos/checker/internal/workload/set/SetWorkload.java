@@ -50,7 +50,7 @@ public record SetWorkload(int share,
 
     @Override
     public Set<Trait> traits() {
-        return Set.of(Trait.PLAIN_KEYS, Trait.CHECKED_PER_PERIOD);
+        return Set.of(Trait.PLAIN_KEYS);
     }
 
     @Override

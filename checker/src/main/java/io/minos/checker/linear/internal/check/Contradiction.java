@@ -4,12 +4,12 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Span;
 import io.minos.checker.linear.Wgl;
-import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.model.Model;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impasse;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,45 +59,24 @@ public final class Contradiction<S, A> {
                 .shaped(shape(ids, history)).with(new Impossible(blamed.id(), null, null));
     }
 
-    /** @param found by the revision witness: what few operations say cannot all be, and no search is needed to see it */
-    public static Anomaly told(String kind, String name, Testimony.Contradicted found, History history) {
-        List<Long> ids = found.operations().stream().distinct().sorted().toList();
-        List<String> steps = new ArrayList<>();
-        for (long id : ids) steps.add("Given: " + describe(history, id) + ".");
-        steps.addAll(found.steps());
-        String shape = shape(ids, history);
-        return new Anomaly(kind, found.summary(), found.key() == null ? name : found.key(), ids, steps).shaped(shape == null ? found.kind() : shape).with(found.impossible());
-    }
-
     /**
-     * A search by revisions gets stuck at an operation that has to wait for a later one with a lower revision. That
-     * later one is at fault, so this names it if there is one.
-     *
-     * @param stuck names only what could not come next
+     * A value is from nowhere if only requests that failed have sent it, or none. A read is stale if somebody had been
+     * told a later revision before it was asked for.
      */
-    public static <A> Anomaly ofLateResponse(Anomaly stuck, List<Span<A>> spans, History history) {
-        for (Span<A> blocked : spans.stream().filter(span -> stuck.operations().contains(span.id())).toList()) {
-            Optional<Operation> late = spans.stream()
-                    .filter(span -> !span.optional() && span.invoked() > blocked.returned() && span.rank().high() < blocked.rank().low())
-                    .min(Comparator.comparingLong(Span::invoked)).flatMap(span -> history.operation(span.id()));
-            Optional<Operation> early = history.operation(blocked.id());
-            if (late.isEmpty() || early.isEmpty() || late.get().revision() >= early.get().revision()) continue;
-            List<Long> ids = List.of(blocked.id(), late.get().index());
-            String summary = "#" + late.get().index() + " was answered at revision " + late.get().revision() + ", but #"
-                    + blocked.id() + " had been answered at revision " + early.get().revision() + " before it was sent.";
-            return new Anomaly(stuck.kind(), summary, stuck.key(), ids, ids.stream().map(id -> "Given: " + describe(history, id) + ".").toList())
-                    .shaped(shape(ids, history))
-                    .with(new Impossible(late.get().index(), null, "revision " + early.get().revision() + " or later"));
-        }
-        return stuck;
-    }
-
-    /** A read is stale if somebody had been told a later revision before it was asked for. */
-    private static @Nullable String shape(List<Long> ids, History history) {
+    static @Nullable String shape(List<Long> ids, History history) {
         List<Operation> answered = ids.stream().map(history::operation).flatMap(Optional::stream).filter(Operation::ok).toList();
+        if (answered.stream().anyMatch(one -> showsUnwritten(one, history))) return Shapes.FROM_NOWHERE;
         boolean stale = answered.stream().filter(read -> !Changes.madeRevision(read) && read.revision() > 0)
                 .anyMatch(read -> answered.stream().anyMatch(other -> other.completed() < read.index() && other.revision() > read.revision()));
         return stale ? Shapes.STALE_READ : null;
+    }
+
+    private static boolean showsUnwritten(Operation operation, History history) {
+        return operation.revision() > 0 && RegisterAccess.of(operation).filter(read -> read.observes() && read.expected() != null)
+                .filter(read -> RegisterAccess.byKey(history).containsKey(read.key()))
+                .filter(read -> RegisterAccess.byKey(history).get(read.key()).stream()
+                        .noneMatch(write -> Objects.equals(write.written(), read.expected())))
+                .isPresent();
     }
 
     /**

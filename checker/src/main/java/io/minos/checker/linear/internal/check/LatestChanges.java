@@ -60,11 +60,10 @@ record LatestChanges<S, A>(List<Span<A>> all, Model<S, A> model) {
         Footprint footprint = model.footprint(blocked.action());
         Set<String> keys = new TreeSet<>(footprint.senses());
         footprint.observes().forEach(fact -> keys.add(fact.key()));
-        Comparator<Span<A>> order =
-                Comparator.<Span<A>>comparingLong(span -> span.rank().low()).thenComparingLong(Span::invoked);
+        Comparator<Span<A>> order = Comparator.comparingLong(Span::invoked);
         Map<String, Span<A>> latest = new TreeMap<>();
         for (Span<A> span : all) {
-            if (span.returned() >= blocked.invoked() || span.rank().low() > blocked.rank().high()) continue;
+            if (span.returned() >= blocked.invoked()) continue;
             for (Footprint.Fact fact : model.footprint(span.action(), keys).produces()) {
                 if (keys.contains(fact.key())) latest.merge(fact.key(), span, BinaryOperator.maxBy(order));
             }
@@ -85,7 +84,7 @@ record LatestChanges<S, A>(List<Span<A>> all, Model<S, A> model) {
                     || returns.getOrDefault(span.id(), Span.NEVER) == span.returned()) {
                 spans.add(span);
             } else if (unanswered != null) {
-                spans.add(new Span<>(span.id(), span.invoked(), Span.NEVER, unanswered, span.rank()));
+                spans.add(new Span<>(span.id(), span.invoked(), Span.NEVER, unanswered));
             }
         }
         return spans;

@@ -19,10 +19,7 @@ import io.minos.checker.linear.Groups;
 import io.minos.checker.linear.Reductions;
 import io.minos.checker.linear.Shrinker;
 import io.minos.checker.linear.Span;
-import io.minos.checker.linear.Wgl;
 import io.minos.checker.linear.justintime.JustInTime;
-import io.minos.checker.linear.witness.Testimony;
-import io.minos.checker.linear.witness.Witness;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.FifoQueue;
@@ -47,13 +44,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges groups of spans. What the {@linkplain Witness revision witness} says of the whole history counts
- * first: an order that explains everything, or a contradiction, which is the verdict on the group it is about. Every other
- * group is searched: with revisions, by an order that keeps what they promise; then, to name what is broken, by the values
- * alone.
- *
- * <p>If a fault may have undone writes, it has also set the revisions back. The values alone then decide, and a group
- * without an order is searched again with the losses as steps.
+ * Rules on groups of spans by their values, and shrinks each violation to a counterexample. If a fault may have undone
+ * writes, a group without an order is searched again with the losses as steps.
  */
 public final class LinearJudge {
     /** Spans that share no key with those of another name. */
@@ -68,18 +60,13 @@ public final class LinearJudge {
 
     private static final int PLAIN_MAX = 6;
 
-    /** Revisions leave it hardly a choice. */
-    private final Engine byRevisions = new Wgl();
     private final Engine byValues = new UniqueValues(JustInTime.both());
     private final Ruling ruling;
     private final Budget budget;
     private final History history;
-    private final Testimony testimony;
     private final LossWindows windows;
     private boolean excerpts;
-    private boolean contradictionTold;
     private int groups;
-    private int witnessed;
     private int decided;
     private int contradicted;
     private long shrunkSpans;
@@ -94,7 +81,6 @@ public final class LinearJudge {
         this.ruling = ruling;
         this.budget = budget;
         this.history = history;
-        this.testimony = RevisionTestimony.of(history, budget);
         this.windows = LossWindows.of(history);
     }
 
@@ -104,12 +90,7 @@ public final class LinearJudge {
      * @param operations those of the workload
      */
     <S, A> void judge(List<Named<S, A>> all, List<Operation> operations) {
-        List<Named<S, A>> searched = new ArrayList<>();
-        for (Named<S, A> group : all) {
-            if (settledByWitness(group)) continue;
-            searched.add(windows.isEmpty() ? group
-                    : new Named<>(group.name, byValue(group.spans, group.model), group.model));
-        }
+        List<Named<S, A>> searched = new ArrayList<>(all);
         Predicate<Operation> isFinal = SettledReads.finalAmong(operations, history);
         // A result lists the first few.
         searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX)));
@@ -117,7 +98,7 @@ public final class LinearJudge {
         Groups.share(searched.size(), budget, Crew.ALONE, (share, i) -> {
             Named<S, A> group = searched.get(i);
             List<Span<A>> reduced = Reductions.apply(group.spans, group.model);
-            Finding finding = engineFor(reduced).check(reduced, group.model, share);
+            Finding finding = byValues.check(reduced, group.model, share);
             boolean isDecided = !(finding instanceof Finding.Undecided);
             if (finding instanceof Finding.NotLinearizable not && !windows.isEmpty()) {
                 ruleWithLosses(group, reduced, not, isFinal, share);
@@ -172,18 +153,6 @@ public final class LinearJudge {
                 .allMatch(one -> (one.ok() ? one.completed() : one.index()) < windows.all().get(0).from());
     }
 
-    private boolean settledByWitness(Named<?, ?> group) {
-        boolean witnesses = testimony instanceof Testimony.Explained || testimony instanceof Testimony.Contradicted contradicted && isAbout(contradicted, group);
-        if (!witnesses) return false;
-        groups++;
-        count(group.spans);
-        decided++;
-        witnessed++;
-        ruling.proved();
-        if (testimony instanceof Testimony.Contradicted contradicted) tell(group, contradicted);
-        return true;
-    }
-
     /** @param finding some engine's, on {@code reduced} */
     public <S, A> void rule(String name, List<Span<A>> spans, List<Span<A>> reduced, Finding finding, Model<S, A> model) {
         groups++;
@@ -219,38 +188,13 @@ public final class LinearJudge {
         ruling.anomaly(Contradiction.told("nonlinearizable", name, small, model, history));
     }
 
-    /** A contradiction is told once; one about no operation in particular is another check's. */
-    private <S, A> boolean isAbout(Testimony.Contradicted contradicted, Named<S, A> group) {
-        if (contradictionTold || contradicted.kind().equals(Testimony.Contradicted.UNEXPLAINED)) return false;
-        if (!precedeLosses(contradicted.operations())) return false;
-        String key = contradicted.key();
-        return group.spans.stream().anyMatch(span -> contradicted.operations().contains(span.id()) && (key == null || group.model.footprint(span.action()).keys().contains(key)));
-    }
-
-    private <S, A> void tell(Named<S, A> group, Testimony.Contradicted contradicted) {
-        contradictionTold = true;
-        Finding values = byValues.check(Reductions.apply(byValue(group.spans, group.model), group.model), group.model, budget.share(4));
-        Optional<Linearization> order = LongestOrder.stuckAt(contradicted.operations(), byValue(group.spans, group.model), group.model)
-                .or(() -> RevisionOrder.of(contradicted.operations(), history))
-                .or(() -> LongestOrder.stuckAt(contradicted.operations(), group.spans, group.model));
-        ruling.anomaly(Contradiction.told(kind(values), group.name, contradicted, history).ordered(order.orElse(null)));
-        ruling.fact("contradiction", contradicted.kind());
-    }
-
     private static String kind(Finding values) {
         return values instanceof Finding.Linearizable ? "revision-order" : "nonlinearizable";
     }
 
-    static <S, A> List<Span<A>> byValue(List<Span<A>> spans, Model<S, A> model) {
-        return spans.stream().map(span -> new Span<>(span.id(), span.invoked(), span.returned(), model.withoutRevisions(span.action()))).toList();
-    }
-
-    private Engine engineFor(List<? extends Span<?>> spans) {
-        return spans.stream().allMatch(span -> span.rank().equals(Span.Rank.UNKNOWN)) ? byValues : byRevisions;
-    }
-
     private <S, A> void explain(String name, List<Span<A>> spans, List<Span<A>> reduced, Finding.NotLinearizable not, Model<S, A> model) {
-        List<Span<A>> byValue = byValue(spans, model);
+        // The states of some models have revisions, and those alone may be wrong.
+        List<Span<A>> byValue = spans.stream().map(span -> span.with(model.withoutRevisions(span.action()))).toList();
         boolean plainly = byValue.equals(spans);
         Finding values = plainly ? not : byValues.check(Reductions.apply(byValue, model), model, budget.share(4));
         if (shrinking == null) shrinking = budget.share(SHRINKING);
@@ -258,12 +202,11 @@ public final class LinearJudge {
         contradicted++;
         if (contradicted > 1 && (!time.lasts() || (contradicted > LISTED && shrunkSpans > SHRUNK_SPANS_MAX))) {
             Counterexample<A> stuck = culprits(new Counterexample<>(reduced, not), model, time);
-            Anomaly told = Contradiction.told(kind(values), name, stuck, model, history);
-            ruling.anomaly(Contradiction.ofLateResponse(told, spans, history));
+            ruling.anomaly(Contradiction.told(kind(values), name, stuck, model, history));
             return;
         }
         shrunkSpans += spans.size();
-        Counterexample<A> small = shrink(engineFor(reduced), spans, not, model, time);
+        Counterexample<A> small = shrink(byValues, spans, not, model, time);
         if (!plainly && values instanceof Finding.NotLinearizable alone) {
             // What contradicts itself without revisions convinces more, unless it takes many more operations to see.
             Counterexample<A> plain = shrink(byValues, byValue, alone, model, time);
@@ -331,13 +274,8 @@ public final class LinearJudge {
         ruling.fact("groups", groups);
         ruling.fact("decided", decided);
         ruling.fact("steps", steps);
-        ruling.fact("decidedBy", witnessed == 0 ? "search" : witnessed == groups ? "revision witness" : "revision witness and search");
-        if (testimony instanceof Testimony.Explained explained) ruling.fact("unknownOutcomesPlaced", explained.placed());
-        if (testimony instanceof Testimony.Undecided undecided) ruling.fact("witnessSilent", undecided.reason());
-        boolean unplaced = testimony instanceof Testimony.Undecided undecided && undecided.reason().contains(Witness.TOO_MANY_CHOICES);
         return Quantity.of(operations, "operation") + " in " + Quantity.of(groups, "group") + ", each linearizable"
-                + (explainedByLoss == 0 ? "" : ", " + explainedByLoss + " of them only because faults may undo writes")
-                + (unplaced ? "; indeterminate writes were placed group by group, not for all keys at once" : "");
+                + (explainedByLoss == 0 ? "" : ", " + explainedByLoss + " of them only because faults may undo writes");
     }
 
     private <A> void count(List<Span<A>> spans) {

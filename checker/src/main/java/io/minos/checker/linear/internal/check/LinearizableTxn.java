@@ -10,6 +10,7 @@ import io.minos.checker.linear.Partition;
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.MultiRegister;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.verifier.internal.history.OperationFamily;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,15 +41,10 @@ public final class LinearizableTxn implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Every transaction takes effect atomically between its invocation and its response, in the order of its revision.", history);
         MultiRegister model = new MultiRegister();
-        List<List<Span<MultiRegister.Action>>> groups = Partition.byKeys(Spans.of(history).transactions(Workloads.of(history).txns()), model);
-        Set<Long> states = FinalStates.of(history).reads();
-        LinearJudge judge = new LinearJudge(history, ruling, budget);
-        judge.judge(groups.stream().map(group -> withWholeStates(group, states))
-                        .map(group -> new LinearJudge.Named<>(name(group), group, model)).toList(),
-                Workloads.of(history).txns().operations());
-        String summary = judge.summary();
-        if (groups.isEmpty()) ruling.doubt("no transaction");
-        return ruling.result(summary);
+        Workloads.Workload txns = Workloads.of(history).txns();
+        return CertifiedOrder.judge(OperationFamily.TRANSACTIONS, txns, () -> Partition.byKeys(Spans.transactions(txns), model).stream()
+                .map(group -> withWholeStates(group, FinalStates.of(history).reads()))
+                .map(group -> new LinearJudge.Named<>(name(group), group, model)).toList(), ruling, history, budget);
     }
 
     /** A range has a span for each key. Those of a final state are joined, since no transaction came between them. */
@@ -63,7 +59,7 @@ public final class LinearizableTxn implements Check {
                 joined.add(span);
             } else if (parts.containsKey(span.id())) {
                 joined.add(new Span<>(span.id(), span.invoked(), span.returned(),
-                        new MultiRegister.Action(parts.remove(span.id())), span.rank()));
+                        new MultiRegister.Action(parts.remove(span.id()))));
             }
         }
         return joined;

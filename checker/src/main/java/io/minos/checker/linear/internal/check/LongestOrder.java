@@ -9,7 +9,6 @@ import io.minos.checker.model.Model;
 import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Linearization;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -46,48 +45,22 @@ public final class LongestOrder<S, A> {
                 ? new LongestOrder<>(spans, reduced, model).replay(stuck) : Optional.empty();
     }
 
-    /**
-     * Returns an order that gets stuck at one of the given operations. If the order of all spans gets stuck at another
-     * violation, the responses of the other operations are ignored.
-     */
-    static <S, A> Optional<Linearization> stuckAt(Collection<Long> operations, List<Span<A>> spans, Model<S, A> model) {
-        return of(spans, model)
-                .filter(order -> order.blocked().stream().anyMatch(next -> operations.contains(next.operation())))
-                .or(() -> of(indeterminateExcept(operations, spans, model), model));
-    }
-
-    private static <A> List<Span<A>> indeterminateExcept(Collection<Long> kept, List<Span<A>> spans,
-            Model<?, A> model) {
-        List<Span<A>> relaxed = new ArrayList<>();
-        for (Span<A> span : spans) {
-            A unanswered = model.unanswered(span.action());
-            if (kept.contains(span.id())) {
-                relaxed.add(span);
-            } else if (unanswered != null) {
-                relaxed.add(new Span<>(span.id(), span.invoked(), Span.NEVER, unanswered, span.rank()));
-            }
-        }
-        return relaxed;
-    }
-
     private Optional<Linearization> replay(Finding.NotLinearizable stuck) {
         List<Long> order = stuck.prefix();
         int omitted = Math.max(0, order.size() - STEPS_MAX);
         List<Linearization.Step> steps = new ArrayList<>();
         S state = model.initial();
         S before = state;
-        long rankReached = 0;
         for (int i = 0; i < order.size(); i++) {
             Span<A> span = unplaced.remove(order.get(i));
             state = span == null ? null : model.step(state, span.action());
             if (state == null) return Optional.empty();
             placed.add(span.id());
-            rankReached = Math.max(rankReached, span.rank().low());
             if (i < omitted) {
                 before = state;
                 continue;
             }
-            Set<String> states = possible(state, rankReached, span.returned());
+            Set<String> states = possible(state, span.returned());
             if (i == order.size() - 1) states.addAll(stuck.states());
             steps.add(new Linearization.Step(span.id(), List.copyOf(states)));
         }
@@ -96,19 +69,16 @@ public final class LongestOrder<S, A> {
     }
 
     /** Returns the state itself, and what each indeterminate operation that can take effect now would make of it. */
-    private Set<String> possible(S state, long rankReached, long stepReturned) {
+    private Set<String> possible(S state, long stepReturned) {
         long firstReturn = stepReturned;
-        long lowestRank = Long.MAX_VALUE;
         for (Span<A> span : unplaced.values()) {
             if (span.optional()) continue;
             firstReturn = Math.min(firstReturn, span.returned());
-            lowestRank = Math.min(lowestRank, span.rank().high());
         }
         Set<String> states = new LinkedHashSet<>(List.of(model.describe(state)));
         for (Span<A> span : indeterminate) {
             boolean inTime = span.invoked() < firstReturn;
-            boolean inRank = span.rank().high() >= rankReached && span.rank().low() <= lowestRank;
-            if (inTime && inRank && !placed.contains(span.id()) && states.size() < STATES_MAX) {
+            if (inTime && !placed.contains(span.id()) && states.size() < STATES_MAX) {
                 S other = model.step(state, span.action());
                 if (other != null) states.add(model.describe(other));
             }

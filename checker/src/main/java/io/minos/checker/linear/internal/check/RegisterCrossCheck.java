@@ -1,10 +1,10 @@
 package io.minos.checker.linear.internal.check;
 
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.weak.PrimaryCheck;
@@ -46,9 +46,9 @@ public final class RegisterCrossCheck {
     private long judged;
 
     private RegisterCrossCheck(History history, CheckResult result) {
-        this.registers = Spans.of(history).registers(Workloads.of(history).registers());
+        this.registers = Spans.registers(Workloads.of(history).registers());
         this.result = result;
-        this.claimsEveryKey = result.verdict() == Verdict.VALID && !result.facts().containsKey(ExcusingCheck.EXCUSED)
+        this.claimsEveryKey = result.verdict() == Verdict.VALID && !result.facts().containsKey(Excuse.EXCUSED)
                 && LossWindows.of(history).isEmpty();
     }
 
@@ -84,7 +84,7 @@ public final class RegisterCrossCheck {
         for (String key : keys) {
             if (!budget.lasts()) return;
             var model = new Register(key);
-            List<Span<Register.Action>> spans = LinearJudge.byValue(registers.get(key), model);
+            List<Span<Register.Action>> spans = registers.get(key);
             Finding ours = claimsEveryKey ? new Finding.Linearizable(List.of(), 0)
                     : new UniqueValues(JustInTime.both()).check(Reductions.apply(spans, model), model, budget.share(SHARES));
             if (ours instanceof Finding.Undecided) continue;

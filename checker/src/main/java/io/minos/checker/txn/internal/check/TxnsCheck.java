@@ -5,6 +5,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.internal.facts.FinalStates;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.isolation.Decision;
@@ -195,6 +196,10 @@ public final class TxnsCheck implements Check {
             if (describable && !(decision instanceof Decision.Proved)) return described(report, history, ruling);
             if (decision instanceof Decision.Refuted refuted) {
                 ruling.anomaly(reduction.anomaly(refuted.anomaly()));
+                // The search shows one contradiction, and a fault outside the guarantees may have caused just that one.
+                if (level.forbids(Phenomenon.G1A) && mayBeExcused(history) && !ViolationExcuses.of(history).isOutOfReach(reduction.anomaly(refuted.anomaly()))) {
+                    forbiddenIn(report).filter(ViolationExcuses.of(history)::isOutOfReach).forEach(ruling::anomaly);
+                }
                 SerializableTxn.tell(report, true, reduction, ruling);
                 if (reduction == TxnReduction.NONE) {
                     ruling.fact(MODELS, modelsAfter(report, refuted.anomaly().kind(), level));
@@ -229,16 +234,15 @@ public final class TxnsCheck implements Check {
         }).orElse("The store violated " + Stream.ofNullable(VIOLATED_BY.get(kind)).filter(level::contains).findFirst().orElse(level) + ".");
     }
 
+    private Stream<Anomaly> forbiddenIn(TxnReport report) {
+        return report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).map(SerializableTxn::anomalyOf)
+                .map(reduction::anomaly);
+    }
+
     private CheckResult described(TxnReport report, History history, Ruling ruling) {
         SerializableTxn.doubt(report, ruling);
         SerializableTxn.tell(report, true, reduction, ruling);
-        report.anomalies().stream().filter(anomaly -> forbidden(anomaly.kind())).map(SerializableTxn::anomalyOf)
-                .map(reduction::anomaly).forEach(ruling::anomaly);
-        report.counts().forEach((kind, count) -> {
-            if (count >= EXCUSABLE_MAX && forbidden(kind) && mayBeExcused(history)) {
-                ruling.unfinished("only the first " + EXCUSABLE_MAX + " anomalies of the kind " + kind + " were examined");
-            }
-        });
+        forbiddenIn(report).forEach(ruling::anomaly);
         return ruling.result("");
     }
 

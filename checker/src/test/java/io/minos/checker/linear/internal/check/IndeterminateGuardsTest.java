@@ -37,6 +37,5 @@ class IndeterminateGuardsTest {
                 Budget.unlimited());
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
-        assertThat(result.facts()).containsEntry("decidedBy", "revision witness");
     }
 }

@@ -3,7 +3,9 @@ package io.minos.checker.linear.internal.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.model.Register;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Linearization;
@@ -17,6 +19,10 @@ class LongestOrderTest {
     private static List<Linearization> orders(String history) {
         return new LinearizableRegister().check(Notation.history(history), Budget.unlimited()).anomalies().stream()
                 .map(Anomaly::linearization).toList();
+    }
+
+    private static Linearization longest(String history) {
+        return LongestOrder.of(Spans.registers(Workloads.of(Notation.history(history)).registers()).get("x"), new Register("x")).orElseThrow();
     }
 
     private static List<List<String>> states(Linearization order) {
@@ -34,7 +40,7 @@ class LongestOrderTest {
 
     @Test
     void an_indeterminate_write_is_a_possible_state_only_from_its_invocation_on() {
-        Linearization order = orders("0 w x 1 @2 | 1 r x 1~2 @2 | 2? w x 3 | 0 w x 2 @3 | 1 r x 1~2 @2").get(0);
+        Linearization order = longest("0 w x 1 | 1 r x 1 | 2? w x 3 | 0 w x 2 | 1 r x 1");
         assertThat(states(order))
                 .containsExactly(List.of("x is 1"), List.of("x is 1"), List.of("x is 2", "x is 3"));
     }
@@ -49,9 +55,9 @@ class LongestOrderTest {
 
     @Test
     void of_a_long_order_the_end_is_kept_with_the_state_before_it() {
-        String writes = IntStream.rangeClosed(1, 60).mapToObj(i -> "0 w x " + i + " @" + (i + 1))
+        String writes = IntStream.rangeClosed(1, 60).mapToObj(i -> "0 w x " + i)
                 .collect(Collectors.joining(" | "));
-        Linearization order = orders(writes + " | 1 r x 59~60 @60").get(0);
+        Linearization order = longest(writes + " | 1 r x 59");
         assertThat(order.omitted()).isEqualTo(10);
         assertThat(order.before()).isEqualTo("x is 10");
         assertThat(states(order)).hasSize(50).last().isEqualTo(List.of("x is 60"));

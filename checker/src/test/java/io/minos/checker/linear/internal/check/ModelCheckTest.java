@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 class ModelCheckTest {
     @SuppressWarnings("unchecked")
     private static final NamedModel<Cell, Action> REGISTER = (NamedModel<Cell, Action>) Models.named("register");
-    private static final Span<Action> WRITE = new Span<>(0, 0, 1, new Action.Write("a", 0, null));
-    private static final List<Span<Action>> RIGHT = List.of(WRITE, new Span<>(2, 2, 3, new Action.Read(Cell.of("a"))));
-    private static final List<Span<Action>> WRONG = List.of(WRITE, new Span<>(2, 2, 3, new Action.Read(Cell.of("b"))));
+    private static final Span<Action> WRITE = new Span<>(0, 0, 1, new Action.Write("a", null));
+    private static final List<Span<Action>> RIGHT = List.of(WRITE, new Span<>(2, 2, 3, new Action.Read(new Cell("a"))));
+    private static final List<Span<Action>> WRONG = List.of(WRITE, new Span<>(2, 2, 3, new Action.Read(new Cell("b"))));
 
     /** Says yes to all. */
     private static final Engine YES = new Engine() {

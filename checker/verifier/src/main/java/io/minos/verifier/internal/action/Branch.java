@@ -20,8 +20,14 @@ public record Branch(List<Comparison> comparisons, @Nullable Boolean succeeded, 
         for (Comparison comparison : comparisons) {
             if (violated == null && !comparison.mayHold(execution)) violated = comparison;
         }
-        if (succeeded != null) check(execution, succeeded, violated);
-        (execution.conditions().succeeds(succeeded, violated == null) ? success : failure).perform(execution);
+        boolean succeeds = execution.conditions().succeeds(succeeded, violated == null);
+        check(execution, succeeded == null ? succeeds : succeeded, violated);
+        (succeeds ? success : failure).perform(execution);
+    }
+
+    @Override
+    public Instruction request() {
+        return new Branch(comparisons, null, success.request(), failure.request());
     }
 
     private void check(Execution execution, boolean claimed, @Nullable Comparison violated) {

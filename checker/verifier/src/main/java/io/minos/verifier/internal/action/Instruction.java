@@ -33,6 +33,11 @@ public interface Instruction {
         return false;
     }
 
+    /** Returns what the request does to the store, without any claim of its response. */
+    default Instruction request() {
+        return writes() ? this : NOTHING;
+    }
+
     /** Visits the instruction and all instructions within it, whether they are performed or not. */
     default void visit(Consumer<Instruction> visitor) {
         visitor.accept(this);
@@ -64,6 +69,11 @@ public interface Instruction {
         @Override
         public void visit(Consumer<Instruction> visitor) {
             for (Instruction part : parts) part.visit(visitor);
+        }
+
+        @Override
+        public Instruction request() {
+            return of(parts.stream().map(Instruction::request).toList());
         }
     }
 

@@ -8,7 +8,6 @@ import io.minos.verifier.internal.store.KeyVersion;
 import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.SequentialStore.View;
 import io.minos.verifier.internal.store.StoreContract;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -82,6 +81,11 @@ public final class KeyInstructions {
         }
 
         @Override
+        public Instruction request() {
+            return new Delete(keys, UNSTATED);
+        }
+
+        @Override
         public boolean writes() {
             return true;
         }
@@ -141,30 +145,6 @@ public final class KeyInstructions {
             if (RevisionInstructions.isReadable(execution, revision) && answered) {
                 execution.requireEntry(key, shown, execution.store().get(key, View.ofRevision(revision)));
             }
-        }
-    }
-
-    /**
-     * Claims who owns a lock in etcd's recipe, which is the oldest key under the lock's prefix.
-     *
-     * @param owner null if the response only says that the contender does not own the lock
-     * @param create the create revision of the contender's key
-     */
-    public record Owner(KeySpan keys, String contender, long create, @Nullable KeyEntry owner) implements Instruction {
-        @Override
-        public void perform(Execution execution) {
-            KeyEntry oldest = execution.range(keys).stream().min(Comparator.comparingLong(KeyEntry::create))
-                    .orElse(null);
-            // Without revisions, a store says only which key owns the lock.
-            boolean agrees = oldest != null && (owner == null ? !oldest.key().equals(contender)
-                    : execution.contract().revisions() ? execution.contract().agrees(owner, oldest)
-                    : owner.key().equals(oldest.key()));
-            execution.require(agrees, new Cell.OfKey(oldest == null ? contender : oldest.key()),
-                    () -> "it names " + (owner == null ? "another key" : owner.key()) + " as the lock's owner, but "
-                            + (oldest == null ? "the lock is free" : "the owner is " + oldest.key() + ", " + oldest));
-            KeyEntry own = execution.get(contender);
-            execution.require(execution.contract().agrees(create, own == null ? 0 : own.create()),
-                    new Cell.OfKey(contender), () -> contender + " was not created at revision " + create);
         }
     }
 }

@@ -20,7 +20,7 @@ public final class LeaseInstructions {
     private LeaseInstructions() {}
 
     static void refuseIfEnded(Execution execution, long lease) {
-        execution.refuseIf(execution.store().lease(lease) == null, LEASE_NOT_FOUND, new Cell.OfLease(lease));
+        execution.refuseIf(execution.lease(lease) == null, LEASE_NOT_FOUND, new Cell.OfLease(lease));
     }
 
     /** The store cannot begin to count a time to live before the request was sent. */
@@ -33,11 +33,16 @@ public final class LeaseInstructions {
         @Override
         public void perform(Execution execution) {
             var cell = new Cell.OfLease(lease);
-            execution.refuseIf(execution.store().lease(lease) != null, LEASE_EXISTS, cell);
+            execution.refuseIf(execution.lease(lease) != null, LEASE_EXISTS, cell);
             execution.require(granted == 0 || granted >= requested, cell,
                     () -> "it grants " + granted + " s, which is less than the " + requested + " s requested");
-            execution.store().setLease(lease,
+            execution.setLease(lease,
                     new LiveLease(granted, livesUntil(sentNanos, Math.max(requested, granted))));
+        }
+
+        @Override
+        public Instruction request() {
+            return new Grant(lease, requested, 0, sentNanos);
         }
 
         @Override
@@ -51,14 +56,14 @@ public final class LeaseInstructions {
         @Override
         public void perform(Execution execution) {
             var cell = new Cell.OfLease(lease);
-            LiveLease old = execution.store().lease(lease);
+            LiveLease old = execution.lease(lease);
             execution.require((old != null) == writes(), cell,
                     () -> writes() ? "it renews " + cell + ", which does not exist"
                     : "it finds no " + cell + ", which exists");
             if (old == null || !writes()) return;
             execution.require(old.ttlSeconds() == 0 || old.ttlSeconds() == ttlSeconds, cell,
                     () -> "it renews " + cell + " for " + ttlSeconds + " s, and not for " + old.ttlSeconds() + " s");
-            execution.store().setLease(lease,
+            execution.setLease(lease,
                     new LiveLease(old.ttlSeconds(),
                     Math.max(old.livesUntilNanos(), livesUntil(sentNanos, ttlSeconds))));
         }
@@ -66,6 +71,12 @@ public final class LeaseInstructions {
         @Override
         public boolean writes() {
             return ttlSeconds > 0;
+        }
+
+        /** A renewal can only make a lease last longer, which a lease may do anyway. */
+        @Override
+        public Instruction request() {
+            return NOTHING;
         }
     }
 
@@ -78,7 +89,7 @@ public final class LeaseInstructions {
         @Override
         public void perform(Execution execution) {
             if (mustExist) refuseIfEnded(execution, lease);
-            execution.store().setLease(lease, null);
+            execution.setLease(lease, null);
             execution.store().keysOf(lease).stream().sorted(BYTE_ORDER).forEach(execution::delete);
         }
 

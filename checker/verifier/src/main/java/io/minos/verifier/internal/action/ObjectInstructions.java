@@ -69,6 +69,11 @@ public final class ObjectInstructions {
         }
 
         @Override
+        public Instruction request() {
+            return new Transfer(debit, credit, null);
+        }
+
+        @Override
         public void visit(Consumer<Instruction> visitor) {
             List.of(this, debit, credit).forEach(visitor);
         }

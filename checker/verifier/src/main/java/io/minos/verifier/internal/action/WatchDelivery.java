@@ -6,7 +6,6 @@ import io.minos.verifier.internal.store.KeyEntry;
 import io.minos.verifier.internal.store.KeySpan;
 import io.minos.verifier.internal.store.KeyVersion;
 import io.minos.verifier.internal.store.SequentialStore;
-import io.minos.verifier.internal.store.SequentialStore.View;
 import io.minos.verifier.internal.store.StoreContract;
 import java.util.List;
 import java.util.NavigableSet;
@@ -113,7 +112,8 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
         StoreContract contract = execution.contract();
         boolean sameChange = !event.isDeletion ? contract.agrees(event.entry, change.entry()) : change.entry() == null
                 && event.entry.key().equals(change.key()) && contract.agrees(event.entry.mod(), change.revision());
-        return sameChange && (event.previous == null || contract.agrees(event.previous, change.previous()));
+        return sameChange && (event.previous == null || contract.agrees(event.previous, change.previous())
+                || contract.isLosable().test(change.key()));
     }
 
     /** etcd reads the previous value when it sends the event, so a compaction may have removed that value. */
@@ -140,19 +140,17 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
         KeyCursor cursor = execution.memory().recall(name, KeyCursor.class);
         NavigableSet<Integer> before = cursor != null ? cursor.passed : possibleStarts(changes);
         NavigableSet<Integer> after = new TreeSet<>();
+        boolean maySkip = execution.contract().skipsEvents() || execution.contract().isLosable().test(name.key);
         for (int passed : before) {
             for (int i = passed; i < changes.size(); i++) {
                 KeyVersion change = changes.get(i);
                 boolean isWanted = wants(execution, change);
                 boolean isThisOne = isWanted && matches(execution, event, change);
                 if (isThisOne) after.add(i + 1);
-                if (execution.contract().skipsEvents() ? isThisOne
-                        : isWanted && !execution.store().isLost(change, View.PRESENT)) {
-                    break;
-                }
+                if (maySkip ? isThisOne : isWanted) break;
             }
             if (repeats(execution, event, changes.subList(0, passed))) after.add(passed);
-            if (execution.contract().skipsEvents()) break;
+            if (maySkip) break;
         }
         execution.require(!after.isEmpty(), new Cell.OfKey(name.key),
                 () -> "it delivers " + event + ", which is not the next change of that key");
@@ -169,7 +167,8 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     /** Returns whether the event may come although its key has no further change. */
     private static boolean repeats(Execution execution, Event event, List<KeyVersion> passed) {
         boolean isAbsent = passed.isEmpty() || passed.get(passed.size() - 1).entry() == null;
-        return (execution.contract().behindAdapter() && event.isDeletion && isAbsent)
+        StoreContract contract = execution.contract();
+        return (event.isDeletion && isAbsent && (contract.behindAdapter() || contract.isLosable().test(event.entry.key())))
                 || (execution.mayRepeatEvents() && passed.stream().anyMatch(one -> matches(execution, event, one)));
     }
 }

@@ -11,13 +11,19 @@ final class Fields {
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, KeyEntry> lastShown = new HashMap<>();
 
-    /** @throws Rejection if the field is missing, or no integer */
+    /**
+     * Reads an integer, which may be written as a string, as protobuf prints one of 64 bits.
+     *
+     * @throws Rejection if the field is missing, or no integer
+     */
     static long number(JsonNode object, String name) {
         JsonNode value = object.path(name);
-        if (!value.canConvertToExactIntegral() || !value.canConvertToLong()) {
+        try {
+            return value.canConvertToExactIntegral() && value.canConvertToLong() ? value.asLong()
+                    : Long.parseLong(value.asText().strip());
+        } catch (NumberFormatException e) {
             throw new Rejection("\"" + name + "\" must be an integer");
         }
-        return value.asLong();
     }
 
     /** @throws Rejection if the value is missing, null, a list or an object */

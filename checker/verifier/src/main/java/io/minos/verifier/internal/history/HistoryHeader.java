@@ -69,6 +69,11 @@ public record HistoryHeader(JsonNode run) {
                 : texts(run.path("checks")).contains(check);
     }
 
+    /** Returns whether the store is declared to have no revisions, whatever some of its responses say. */
+    public boolean lacksRevisions() {
+        return texts(run.path("notJudged")).contains("revision") && !asksFor("revision");
+    }
+
     /** Returns whether Minos has recorded the history, through its own client or through an adapter. */
     public boolean namesStore() {
         return run.has("target");
@@ -84,8 +89,9 @@ public record HistoryHeader(JsonNode run) {
         return run.path("sharedWithOthers").asBoolean() || run.path("segment").asInt() > 1;
     }
 
+    /** Returns whether a revision needs no write, as the store declares, or because the run does not ask for that. */
     public boolean hasSparseRevisions() {
-        return run.path("sparseRevisions").asBoolean();
+        return run.path("sparseRevisions").asBoolean() || !asksFor("revision");
     }
 
     public boolean compactsItself() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.minos.verifier.internal.action.Instruction;
 import io.minos.verifier.internal.action.Instruction.Opaque;
 import io.minos.verifier.internal.action.LeaseInstructions;
+import io.minos.verifier.internal.action.QueueInstructions;
 import io.minos.verifier.internal.action.RevisionInstructions;
 import io.minos.verifier.internal.action.WatchDelivery;
 import io.minos.verifier.internal.history.RecordedOperation.Moment;
@@ -30,6 +31,8 @@ public final class HistoryParser {
             LeaseInstructions.LEASE_EXISTS, Pattern.compile("(api-)?lease-grant"),
             RevisionInstructions.COMPACTED, Pattern.compile("read-at|compact|api-.*"),
             RevisionInstructions.FUTURE_REVISION, Pattern.compile("read-at|compact|api-.*"),
+            QueueInstructions.NO_LEADER, Pattern.compile("election-leader"),
+            QueueInstructions.NOT_LEADER, Pattern.compile("election-proclaim"),
             "key-not-found", Pattern.compile("api-.*"));
     /** The errors with which etcd refuses a request in every state. They are responses, and are not replayed. */
     private static final Set<String> INVALID_REQUESTS = Set.of("empty-key", "value-provided", "lease-provided",
@@ -37,7 +40,7 @@ public final class HistoryParser {
     /** The operations that are not replayed, and that change no key and no lease. */
     private static final Set<String> INERT = Set.of("lease-time-to-live", "leases", "member-list", "member-update",
             "member-add", "member-remove", "member-promote", "alarms", "disarm", "defragment", "hash-kv", "status",
-            "auth-login", "auth-change", "auth-get", "auth-probe", "election-observe", "election-leader");
+            "auth-login", "auth-change", "auth-get", "auth-probe", "election-observe");
     private static final Set<String> DAMAGING_TRAITS = Set.of("loses-unsynced-data", "damages-files", "runs-command");
     /** An older history has no traits. */
     private static final Set<String> DAMAGING_KINDS =
@@ -210,8 +213,8 @@ public final class HistoryParser {
         boolean isSpread = exchange.isOk() && exchange.revision() == 0 && (exchange.f().equals("members")
                 || (builder.family == OperationFamily.LISTINGS && header.namesStore()));
         var begin = new Instruction.Begin(exchange.invoked().index());
-        Instruction instruction = new OperationTranslator(header, fields, exchange)
-                .instruction(isSpread ? begin : null);
+        var translator = new OperationTranslator(header, fields, exchange);
+        Instruction instruction = translator.instruction(isSpread ? begin : null);
         if (instruction == null) return;
         boolean serializable = exchange.request().path("serializable").asBoolean()
                 && !instruction.contains(Instruction::writes);
@@ -219,6 +222,8 @@ public final class HistoryParser {
             builder.addTwo(begin, instruction, serializable);
         } else if (exchange.isOk() && exchange.f().equals("compact")) {
             builder.addTwo(Instruction.of(instruction, begin), new RevisionInstructions.AfterCompaction(begin), false);
+        } else if (exchange.f().equals("election-campaign") || exchange.f().equals("service-lock")) {
+            builder.addWait(Instruction.of(instruction, begin), translator.endOfWait(begin));
         } else {
             builder.add(instruction, serializable);
         }
@@ -249,6 +254,18 @@ public final class HistoryParser {
         void addTwo(Instruction first, Instruction second, boolean serializable) {
             add(exchange.invoked().index(), 0, serializable, first);
             add(Exchange.moment(exchange.completion()).index(), exchange.revision(), serializable, second);
+        }
+
+        /**
+         * A campaign has the revision of its entry, and a lock that of its last read. A call that has no second line
+         * names its second step by the negative of its index.
+         */
+        void addWait(Instruction entry, Instruction end) {
+            boolean isLock = exchange.f().equals("service-lock");
+            long index = exchange.invoked().index();
+            add(index, isLock ? 0 : exchange.revision(), false, entry);
+            add(exchange.completion().isMissingNode() ? -index : Exchange.moment(exchange.completion()).index(),
+                    isLock ? exchange.revision() : 0, false, end);
         }
 
         private void add(long id, long revision, boolean serializable, Instruction instruction) {

@@ -13,7 +13,6 @@ import io.minos.verifier.internal.action.KeyInstructions.Delete;
 import io.minos.verifier.internal.action.KeyInstructions.Get;
 import io.minos.verifier.internal.action.KeyInstructions.GetAt;
 import io.minos.verifier.internal.action.KeyInstructions.Listing;
-import io.minos.verifier.internal.action.KeyInstructions.Owner;
 import io.minos.verifier.internal.action.KeyInstructions.Put;
 import io.minos.verifier.internal.action.LeaseInstructions.Grant;
 import io.minos.verifier.internal.action.LeaseInstructions.Renew;
@@ -23,6 +22,11 @@ import io.minos.verifier.internal.action.ObjectInstructions.Append;
 import io.minos.verifier.internal.action.ObjectInstructions.Elements;
 import io.minos.verifier.internal.action.ObjectInstructions.Sum;
 import io.minos.verifier.internal.action.ObjectInstructions.Transfer;
+import io.minos.verifier.internal.action.QueueInstructions;
+import io.minos.verifier.internal.action.QueueInstructions.Acquired;
+import io.minos.verifier.internal.action.QueueInstructions.Leader;
+import io.minos.verifier.internal.action.QueueInstructions.Owner;
+import io.minos.verifier.internal.action.QueueInstructions.Refuse;
 import io.minos.verifier.internal.action.RevisionInstructions.Compact;
 import io.minos.verifier.internal.store.KeyEntry;
 import io.minos.verifier.internal.store.KeySpan;
@@ -62,6 +66,8 @@ final class OperationTranslator {
             case "list-txn" -> OperationFamily.LISTS;
             case "lease-grant", "lease-keep-alive", "lease-revoke", "lease-put" -> OperationFamily.LEASES;
             case "lock-try", "lock-release", "guarded-read", "guarded-write" -> OperationFamily.LOCKS;
+            case "election-campaign", "election-proclaim", "election-resign", "election-leader", "service-lock",
+                    "service-unlock" -> OperationFamily.ELECTIONS;
             case "read-at", "compact" -> OperationFamily.COMPACTIONS;
             case "api-range", "api-put", "api-delete-range", "api-txn", "api-lease-grant", "api-lease-revoke" ->
                     OperationFamily.API;
@@ -95,6 +101,12 @@ final class OperationTranslator {
             case "lease-put" -> put(number("lease"));
             case "lock-try" -> lockTry();
             case "guarded-write" -> guardedWrite();
+            case "election-campaign", "service-lock" -> entry();
+            case "election-proclaim" -> new Branch(List.of(isCandidacy()), null, put(number("lease")),
+                    new Refuse(QueueInstructions.NOT_LEADER, key()));
+            case "election-resign" -> new Branch(List.of(isCandidacy()), null, new Delete(KeySpan.of(key()), UNSTATED), NOTHING);
+            case "service-unlock" -> new Delete(KeySpan.of(key()), UNSTATED);
+            case "election-leader" -> new Leader(queue(), exchange.isOk(), fields.entryOrNull(response.path("kv")));
             case "counter-add" -> new Add(key(), number("delta"));
             case "counter-read" -> exchange.isOk() ? new Sum(key(), Fields.number(response, "value")) : NOTHING;
             case "open-accounts" -> Instruction.of(accounts().stream()
@@ -212,6 +224,34 @@ final class OperationTranslator {
         return !exchange.isOk() ? entry : Instruction.of(entry,
                 new Owner(KeySpan.ofPrefix(fields.key(request, "lock")), key(), response.path("create").asLong(),
                 owner));
+    }
+
+    private KeySpan queue() {
+        return KeySpan.ofPrefix(fields.name(fields.key(request, "name") + "/"));
+    }
+
+    private String candidate() {
+        return fields.name(queue().first() + Long.toHexString(number("lease")));
+    }
+
+    private Comparison isCandidacy() {
+        return Comparison.equalTo(key(), EntryField.CREATE, number("rev"));
+    }
+
+    /** A candidate that is in the queue already keeps its place, and a campaign then proclaims its value. */
+    private Instruction entry() {
+        var put = new Put(candidate(), request.path("value").asText(""), number("lease"));
+        return new Branch(List.of(Comparison.isAbsent(put.key())), null, put, request.has("value")
+                ? new Branch(List.of(Comparison.hasValue(put.key(), request.path("value").asText())), null, NOTHING, put)
+                : NOTHING);
+    }
+
+    /** Returns the second step of a call that waits in a queue: it acquires, or else it gives up and deletes its key. */
+    Instruction endOfWait(Instruction.Begin entry) {
+        if (!exchange.isOk()) return new Delete(KeySpan.of(candidate()), UNSTATED);
+        boolean isLock = exchange.f().equals("service-lock");
+        return response.path("key").asText().equals(candidate()) && (isLock || response.path("rev").asLong() > 0)
+                ? new Acquired(queue(), candidate(), entry, response.path("rev").asLong(), isLock) : MISFIT;
     }
 
     private Instruction guardedWrite() {

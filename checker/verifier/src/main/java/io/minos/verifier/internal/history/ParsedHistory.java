@@ -1,7 +1,9 @@
 package io.minos.verifier.internal.history;
 
+import io.minos.verifier.internal.action.KeyInstructions;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * All that the verifier takes from a history.
@@ -12,4 +14,17 @@ import java.util.Map;
  * @param responses the number of the store's responses by {@code f}, whether the verifier knows them or not
  */
 public record ParsedHistory(HistoryHeader header, String fingerprint, long lines, List<RecordedOperation> operations,
-        List<Disturbance> disturbances, Map<String, Long> responses) {}
+        List<Disturbance> disturbances, Map<String, Long> responses) {
+    /**
+     * Returns whether the store has revisions. It has unless the first line denies that, or writes were acknowledged
+     * and none has one. A single response without a revision merely says nothing about revisions.
+     */
+    public boolean hasRevisions() {
+        Predicate<RecordedOperation> puts = one -> one.outcome() == RecordedOperation.Outcome.ANSWERED
+                && one.refusal() == null && !one.hasFailedCondition()
+                && one.instruction().contains(KeyInstructions.Put.class::isInstance);
+        Predicate<RecordedOperation> hasOne = one -> one.revision() != 0;
+        return !header.lacksRevisions() && (operations.stream().anyMatch(hasOne.and(puts))
+                || (operations.stream().noneMatch(puts) && operations.stream().anyMatch(hasOne)));
+    }
+}

@@ -2,11 +2,12 @@ package io.minos.verifier.internal.history;
 
 import io.minos.verifier.internal.action.Branch;
 import io.minos.verifier.internal.action.Instruction;
+import io.minos.verifier.internal.action.WatchDelivery;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one step of a certificate performs: a request with its response, or one response of a watch. A read that need
- * not be atomic and a compaction are two of these, with the same invocation and completion.
+ * not be atomic, a compaction and a call that waits in a queue are two of these, with the same invocation and completion.
  *
  * @param id the index of a line, by which a certificate names the operation
  * @param revision of the response's header; 0 if there is none
@@ -44,6 +45,17 @@ public record RecordedOperation(long id, String process, String f, OperationFami
     /** Returns whether the request may change the store, whatever its outcome. */
     public boolean writes() {
         return instruction.contains(Instruction::writes);
+    }
+
+    /** Returns the operation as it would be if its response had been lost. */
+    public RecordedOperation unanswered() {
+        return outcome != Outcome.ANSWERED ? this : new RecordedOperation(id, process, f, family, Outcome.INDETERMINATE,
+                invoked, Moment.NEVER, 0, false, null, instruction.request());
+    }
+
+    /** Returns when the operation was invoked, or when the watch of a response was opened. */
+    public long beganNanos() {
+        return instruction instanceof WatchDelivery delivery ? delivery.watch().openedNanos() : invoked.nanos();
     }
 
     public boolean isFinalRead() {

@@ -9,6 +9,7 @@ import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.Rejection;
 import io.minos.verifier.internal.replay.CertificateStep.Advance;
 import io.minos.verifier.internal.replay.CertificateStep.BeginPart;
+import io.minos.verifier.internal.replay.CertificateStep.BeginPeriod;
 import io.minos.verifier.internal.replay.CertificateStep.Commit;
 import io.minos.verifier.internal.replay.CertificateStep.Deviate;
 import io.minos.verifier.internal.replay.CertificateStep.Expire;
@@ -18,8 +19,10 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,8 +33,8 @@ import java.util.stream.Stream;
 public final class CertificateFile {
     public static final String NAME = "certificate.jsonl";
 
-    private static final int VERSION = 1;
-    /** An operation has two lines, and may be performed, repeated and lost, and be followed by an advance. */
+    private static final int VERSION = 2;
+    /** An operation has two lines. It may be performed, repeated and lost, and come again in a period, after an advance. */
     private static final int STEPS_PER_LINE_MAX = 4;
     private static final int BYTES_PER_LINE_MAX = 2048;
 
@@ -40,8 +43,7 @@ public final class CertificateFile {
     public static void write(RunCertificate certificate, Path file) throws IOException {
         RunCertificate.Claim claim = certificate.claim();
         ObjectNode header = JsonNodeFactory.instance.objectNode().put("certificateVersion", VERSION)
-                .put("history", certificate.history()).put("steps", certificate.steps().size())
-                .put("exact", claim.exact());
+                .put("history", certificate.history()).put("steps", certificate.steps().size());
         claim.withoutFamilies().stream().sorted().map(CertificateFile::name)
                 .forEach(header.putArray("withoutFamilies")::add);
         claim.withoutOperations().stream().sorted().forEach(header.putArray("withoutOperations")::add);
@@ -65,6 +67,8 @@ public final class CertificateFile {
             line.put("advance", advance.revision());
         } else if (step instanceof BeginPart begin) {
             line.put("part", begin.part().toString());
+        } else if (step instanceof BeginPeriod begin) {
+            line.put("period", begin.fault());
         } else if (step instanceof Commit commit) {
             line.put("commit", commit.operation()).put("snapshot", commit.snapshot());
             commit.reads().forEach(read -> line.withArrayProperty("reads").addArray().add(read.key()).add(read.step()));
@@ -84,9 +88,8 @@ public final class CertificateFile {
         }
         try (JsonLines lines = JsonLines.open(file, "the certificate")) {
             JsonNode header = lines.hasNext() ? lines.next() : JsonNodeFactory.instance.missingNode();
-            if (header.path("certificateVersion").asInt() != VERSION) {
-                throw new Rejection("the file is no certificate of version " + VERSION);
-            }
+            int version = header.path("certificateVersion").asInt();
+            Rejection.unless(version >= 1 && version <= VERSION, "the file is no certificate of a version up to " + VERSION);
             if (!header.path("history").asText().equals(history.fingerprint())) {
                 throw new Rejection("the certificate belongs to another history");
             }
@@ -104,11 +107,29 @@ public final class CertificateFile {
         }
     }
 
+    /**
+     * Verifies a stored certificate. Returns nothing for one of version 1 that lacks steps which are due now: those
+     * had none for elections, nor for leases, locks and watches beside lost writes.
+     *
+     * @throws Rejection as {@link #read} and {@link Proof#verify} do
+     */
+    public static Optional<Proof> verify(Path file, ParsedHistory history, Collection<Allowances.AcceptedBug> accepted)
+            throws IOException {
+        RunCertificate certificate = read(file, history);
+        try {
+            return Optional.of(Proof.verify(history, certificate, accepted));
+        } catch (Rejection e) {
+            try (JsonLines lines = JsonLines.open(file, "the certificate")) {
+                if (lines.next().path("certificateVersion").asInt() == VERSION) throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     private static RunCertificate.Claim claim(JsonNode header) {
         Stream<OperationFamily> families = header.path("withoutFamilies").valueStream().map(CertificateFile::family);
         Stream<Long> operations = header.path("withoutOperations").valueStream().map(CertificateFile::number);
-        return new RunCertificate.Claim(header.path("exact").asBoolean(true), families.collect(Collectors.toSet()),
-                operations.collect(Collectors.toSet()));
+        return new RunCertificate.Claim(families.collect(Collectors.toSet()), operations.collect(Collectors.toSet()));
     }
 
     private static OperationFamily family(JsonNode name) {
@@ -125,6 +146,7 @@ public final class CertificateFile {
         if (line.has("expire")) return new Expire(number(line.path("expire")), line.path("key").textValue());
         if (line.has("advance")) return new Advance(number(line.path("advance")));
         if (line.has("part")) return new BeginPart(part(line.path("part")));
+        if (line.has("period")) return new BeginPeriod(number(line.path("period")));
         if (line.has("commit")) {
             return new Commit(number(line.path("commit")), line.path("snapshot").asInt(), line.path("reads")
                     .valueStream().map(read -> new Commit.Read(read.path(0).asText(), read.path(1).asInt())).toList());

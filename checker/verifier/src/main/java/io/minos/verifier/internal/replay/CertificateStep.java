@@ -12,6 +12,14 @@ public sealed interface CertificateStep {
     record BeginPart(WeakScope.Part part) implements CertificateStep {}
 
     /**
+     * The steps from here on replay a period exactly, and are numbered from 1 again. Each period but the first begins
+     * after the window of a fault that has disturbed the store's revisions, and the one before it ends at that fault.
+     *
+     * @param fault the index of the line that records the fault; {@link Allowances.Window#NO_FAULT} for the first period
+     */
+    record BeginPeriod(long fault) implements CertificateStep {}
+
+    /**
      * Under a weaker level, an operation takes effect after it has read earlier states.
      *
      * @param snapshot the step before which it sees the keys that {@code reads} does not name

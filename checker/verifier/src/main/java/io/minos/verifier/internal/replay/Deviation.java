@@ -20,8 +20,15 @@ public enum Deviation {
     LOST_WRITE,
     /** A response of a watch delivers events again. */
     REPEATED_EVENT,
-    /** A member answers from a state of its own, on keys that were in use by the end of the fault's window. */
-    DIVERGENCE;
+    /** A member answers from a state of its own, on keys that were written by the end of the window and not since. */
+    DIVERGENCE,
+    /** A write that was never acknowledged takes effect, and is undone. */
+    DIRTY_READ;
+
+    /** Returns whether the step undoes an earlier one. */
+    public boolean undoes() {
+        return this == LOST_WRITE || this == DIRTY_READ;
+    }
 
     public static Optional<Deviation> named(String name) {
         return Stream.of(values()).filter(deviation -> deviation.toString().equals(name)).findFirst();

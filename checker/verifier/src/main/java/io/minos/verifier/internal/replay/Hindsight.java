@@ -8,6 +8,7 @@ import io.minos.verifier.internal.store.KeySpan;
 import io.minos.verifier.internal.store.KeyVersion;
 import io.minos.verifier.internal.store.Mismatch;
 import io.minos.verifier.internal.store.SequentialStore;
+import io.minos.verifier.internal.store.SequentialStore.LeaseVersion;
 import io.minos.verifier.internal.store.SequentialStore.View;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ final class Hindsight implements Execution.Memory {
     private final Map<Object, Object> marks = new HashMap<>();
     private final Map<Integer, Boolean> subtracted = new HashMap<>();
     private final List<Long> stepNanos = new ArrayList<>();
-    /** When a version was last read. The name of a key stands for the key's absence before its first version. */
+    /** When a version was last read. The name of a key or a lease stands for its absence before its first version. */
     private final Map<Object, Long> readNanos = new HashMap<>();
 
     Hindsight(SequentialStore store, LongSupplier beganNanos, boolean tracksTimes) {
@@ -54,6 +55,11 @@ final class Hindsight implements Execution.Memory {
         for (String key : store.keys(keys)) {
             markRead(orAbsence(store.version(key, View.PRESENT), key), beganNanos.getAsLong());
         }
+    }
+
+    @Override
+    public void observedLease(long id) {
+        if (tracksTimes) markRead(Objects.requireNonNullElse(store.leaseVersion(id, 0), id), beganNanos.getAsLong());
     }
 
     private void markRead(Object version, long nanos) {
@@ -110,10 +116,12 @@ final class Hindsight implements Execution.Memory {
     /** Undoes all changes of an earlier step, as if that had happened by a time. */
     void lose(long operation, int step, int position, long byNanos) {
         List<KeyVersion> changes = changesOf(step);
-        if (changes.isEmpty() || changes.get(0).operation() != operation
-                || store.isLost(changes.get(0), View.PRESENT)) {
+        LeaseVersion ofLease = store.leaseChangeOf(step);
+        if (changes.isEmpty() ? ofLease == null || ofLease.operation() != operation
+                : changes.get(0).operation() != operation || store.isLost(changes.get(0), View.PRESENT)) {
             throw new Rejection("step " + step + " has no write of that operation that could be lost");
         }
+        if (ofLease != null) lose(ofLease, byNanos);
         for (KeyVersion change : changes) {
             KeyVersion beneath = store.beneath(change);
             boolean isUnnoticed = lastReadNanos(change) <= byNanos || Objects.equals(value(change), value(beneath));
@@ -122,6 +130,17 @@ final class Hindsight implements Execution.Memory {
             markRead(orAbsence(beneath, change.key()), lastReadNanos(change));
             store.lose(change, position);
         }
+    }
+
+    /** Each change of a lease builds on the one before it, so the later ones must be lost first. */
+    private void lose(LeaseVersion change, long byNanos) {
+        LeaseVersion beneath = store.leaseVersion(change.id(), 1);
+        boolean isRenewal = change.lease() != null && beneath != null && beneath.lease() != null;
+        Mismatch.unless(change.equals(store.leaseVersion(change.id(), 0)) && stepNanos.get(change.position() - 1) <= byNanos
+                        && (isRenewal || lastReadNanos(change) <= byNanos), new Cell.OfLease(change.id()),
+                () -> "that change of lease " + change.id() + " has outlasted the fault's window");
+        markRead(Objects.requireNonNullElse(beneath, change.id()), lastReadNanos(change));
+        store.loseLeaseChange(change.id());
     }
 
     private static @Nullable String value(@Nullable KeyVersion version) {

@@ -17,7 +17,6 @@ import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.Execution.Conditions;
 import io.minos.verifier.internal.store.Journal;
-import io.minos.verifier.internal.store.KeyVersion;
 import io.minos.verifier.internal.store.Mismatch;
 import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.SequentialStore.LiveLease;
@@ -37,7 +36,6 @@ import java.util.Optional;
  */
 public final class Replay {
     private final ReplayScope scope;
-    private final Allowances allowances;
     private final StoreContract contract;
     private final SequentialStore store;
     private final Journal journal;
@@ -50,13 +48,12 @@ public final class Replay {
     /** The earliest time of the present step by itself, which is what the windows of faults are compared with. */
     private long beganNanos;
 
-    public Replay(ReplayScope scope, Allowances allowances) {
+    public Replay(ReplayScope scope) {
         this.scope = scope;
-        this.allowances = allowances;
         contract = scope.contract();
         store = new SequentialStore(scope.keys());
         journal = store.journal();
-        hindsight = new Hindsight(store, () -> beganNanos, !scope.claim().exact());
+        hindsight = new Hindsight(store, () -> beganNanos, !scope.isExact());
         operations = scope.operations();
         ids = operations.stream().mapToLong(RecordedOperation::id).toArray();
     }
@@ -163,15 +160,17 @@ public final class Replay {
                     () -> "the store must refuse it with " + refusals.get(0).error());
         }
         long reached = execution.revision();
-        Mismatch.unless(contract.agrees(revision, reached), Cell.REVISION,
-                () -> "it has the revision " + revision + ", but the store is at revision " + reached);
+        if (!contract.agrees(revision, reached)) {
+            throw new Mismatch(Cell.REVISION, Mismatch.Field.REVISION,
+                    () -> "it has the revision " + revision + ", but the store is at revision " + reached);
+        }
     }
 
     /** Behind an adapter, a lease and each of its keys end by themselves, and a revocation may end the keys early. */
     private void expire(Expire step) {
         var cell = new Cell.OfLease(step.lease());
         LiveLease lease = store.lease(step.lease());
-        Execution execution = execution(KeyVersion.NO_OPERATION);
+        Execution execution = execution(scope.grantOf(step.lease()));
         String key = step.key();
         if (key != null) {
             reject(!contract.behindAdapter(), "the keys of a lease must end together");
@@ -185,7 +184,7 @@ public final class Replay {
         }
         if (lease == null) throw new Mismatch(cell, () -> cell + " does not exist");
         waitUntil(0, lease.livesUntilNanos());
-        if (contract.behindAdapter()) store.setLease(step.lease(), null);
+        if (contract.behindAdapter()) execution.setLease(step.lease(), null);
         else new Revoke(step.lease(), true).perform(execution);
     }
 
@@ -203,8 +202,7 @@ public final class Replay {
     private void deviate(Deviate step) {
         Deviation deviation = step.deviation();
         RecordedOperation operation = operations.get(find(step.operation()));
-        reject(scope.claim().exact(), "the certificate claims to be exact");
-        Window window = allowances.window(step, operation);
+        Window window = scope.allowances().window(step, operation);
         waitUntil(0, window.fromNanos());
         Execution execution = execution(operation.id());
         switch (deviation) {
@@ -217,9 +215,8 @@ public final class Replay {
             case WRONG_REFUSAL -> refusalOf(admit(operation.id())).perform(execution);
             case REPEATED_EVENT -> perform(admit(operation.id()), execution.repeatingEvents());
             case DIVERGENCE -> perform(admit(operation.id()), execution.waiving(
-                    cell -> cell instanceof Cell.OfKey key && scope.firstWriteNanos(key.key()) <= window.toNanos(),
-                    Conditions.AS_ANSWERED));
-            case LOST_WRITE -> lose(operation, step.step(), window, execution);
+                    cell -> scope.mayDiffer(cell, window.toNanos(), operation.beganNanos()), Conditions.AS_ANSWERED));
+            case LOST_WRITE, DIRTY_READ -> lose(operation, step.step(), window, execution);
             case DUPLICATE_WRITE, FAILED_WRITE_APPLIED -> applyUnrecorded(operation, deviation, window, execution);
         }
     }

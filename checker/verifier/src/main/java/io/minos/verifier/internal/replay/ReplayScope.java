@@ -1,5 +1,6 @@
 package io.minos.verifier.internal.replay;
 
+import io.minos.verifier.internal.action.Branch;
 import io.minos.verifier.internal.action.Instruction;
 import io.minos.verifier.internal.action.KeyInstructions.Listing;
 import io.minos.verifier.internal.action.KeyInstructions.Put;
@@ -13,9 +14,11 @@ import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.history.RecordedOperation.Moment;
-import io.minos.verifier.internal.history.Rejection;
+import io.minos.verifier.internal.history.RecordedOperation.Outcome;
 import io.minos.verifier.internal.replay.RunCertificate.Claim;
+import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.KeySpan;
+import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.StoreContract;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -33,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * Decides which operations are replayed. An operation is not covered if the verifier does not know it, or the run has
  * not asked for its guarantee. The keys and leases that such an operation may have changed are <em>foreign</em>, and
  * an operation that depends on a foreign key or lease is not covered either.
+ *
+ * <p>A step may set the store's revision back, so a replay with steps compares values, and the periods between the
+ * windows of those steps are replayed once more, exactly. To such a period, all earlier writes are foreign.
  */
 public final class ReplayScope {
     /** The keys of Minos's own probes, some of which are written outside the history. */
@@ -40,6 +46,8 @@ public final class ReplayScope {
 
     private final HistoryHeader header;
     private final Claim claim;
+    private final Allowances allowances;
+    private final long fromNanos;
     private final Set<OperationFamily> families = EnumSet.noneOf(OperationFamily.class);
     private final long lastLossNanos;
     private final boolean revisions;
@@ -49,7 +57,9 @@ public final class ReplayScope {
     private final Set<String> writtenAreas = new HashSet<>();
     private final Set<String> unlistedKeys = new HashSet<>();
     private final Set<String> unwatchedKeys = new HashSet<>();
-    private final Set<Long> grantedLeases = new HashSet<>();
+    private final Map<Long, RecordedOperation> grants = new HashMap<>();
+    /** For each key, its acknowledged writes that depend on nothing, in the order of their invocations. */
+    private final Map<String, List<RecordedOperation>> overwrites = new HashMap<>();
     private final Map<Long, Long> firstRevocationNanos = new HashMap<>();
     private final NavigableMap<String, Boolean> foreignKeys = new TreeMap<>();
     private final Set<Long> foreignLeases = new HashSet<>();
@@ -58,38 +68,46 @@ public final class ReplayScope {
     private @Nullable Moment gapsSince;
     private List<RecordedOperation> covered;
 
-    /** @throws Rejection if the claim is less than exact, although nothing allows a deviation */
-    public ReplayScope(ParsedHistory history, Allowances allowances, Claim claim) {
-        this(history, allowances, claim, null);
+    /** Covers a whole history, for a certificate that may have these steps. */
+    public ReplayScope(ParsedHistory history, Claim claim, Allowances allowances) {
+        this(history, claim, allowances, Long.MIN_VALUE, history.operations(), null);
     }
 
     /** Covers the members of a {@link WeakScope} in place of the operations that the sequential store replays. */
     ReplayScope(ParsedHistory history, Predicate<RecordedOperation> isMember) {
-        this(history, new Allowances(history, List.of()), Claim.EXACT, isMember);
+        this(history, Claim.WHOLE, Allowances.NONE, Long.MIN_VALUE, history.operations(), isMember);
     }
 
-    private ReplayScope(ParsedHistory history, Allowances allowances, Claim claim,
-            @Nullable Predicate<RecordedOperation> isMember) {
-        if (!claim.exact() && allowances.isEmpty()) {
-            throw new Rejection("the certificate is not exact, and no deviation is allowed");
-        }
+    /** Covers the operations that began between two times. Those that were still open at the end are indeterminate. */
+    public static ReplayScope ofPeriod(ParsedHistory history, Claim claim, long fromNanos, long toNanos) {
+        List<RecordedOperation> operations = history.operations().stream().filter(one -> one.invoked().nanos() < toNanos)
+                .map(one -> one.completed().nanos() < toNanos ? one : one.unanswered())
+                .filter(one -> one.outcome() == Outcome.ANSWERED || one.writes()).toList();
+        return new ReplayScope(history, claim, Allowances.NONE, fromNanos, operations, null);
+    }
+
+    private ReplayScope(ParsedHistory history, Claim claim, Allowances allowances, long fromNanos,
+            List<RecordedOperation> operations, @Nullable Predicate<RecordedOperation> isMember) {
         this.header = history.header();
         this.claim = claim;
+        this.allowances = allowances;
+        this.fromNanos = fromNanos;
         for (OperationFamily family : OperationFamily.values()) {
             if (family.isGuaranteed(header) && !claim.withoutFamilies().contains(family)) families.add(family);
         }
-        lastLossNanos = claim.exact() ? Long.MIN_VALUE : allowances.windows(Deviation.LOST_WRITE).stream()
-                .mapToLong(Allowances.Window::toNanos).max().orElse(Long.MIN_VALUE);
-        covered = history.operations();
-        boolean hasRevisions = covered.stream().anyMatch(operation -> operation.revision() != 0);
-        revisions = hasRevisions && claim.exact() && header.asksFor("revision")
-                && covered.stream().noneMatch(ReplayScope::lacksRevision);
-        behindAdapter = header.namesStore() && !hasRevisions;
+        lastLossNanos = allowances.lastLossNanos();
+        covered = operations;
+        revisions = isExact() && history.hasRevisions();
+        // Beside keys with revisions, the change of an object without one may or may not have made a revision.
+        if (revisions && history.operations().stream().noneMatch(one -> one.family().isOfObjects() && one.revision() != 0)) {
+            families.removeIf(OperationFamily::isOfObjects);
+        }
+        behindAdapter = header.namesStore() && history.operations().stream().allMatch(one -> one.revision() == 0);
         hasOtherWriters = header.isShared() || header.isOfTest();
         gapsSince = hasOtherWriters || header.hasSparseRevisions() ? new Moment(0, 0) : null;
         // Another program need not record its compactions.
         othersCompact = hasOtherWriters || header.compactsItself()
-                || (!header.namesStore() && covered.stream().noneMatch(operation -> operation.f().equals("compact")));
+                || (!header.namesStore() && history.operations().stream().noneMatch(one -> one.f().equals("compact")));
         covered.forEach(operation -> operation.instruction().visit(part -> register(operation, part)));
         int before;
         do {
@@ -98,19 +116,17 @@ public final class ReplayScope {
         } while (covered.size() < before);
     }
 
-    private static boolean lacksRevision(RecordedOperation operation) {
-        return operation.revision() == 0 && operation.outcome() == RecordedOperation.Outcome.ANSWERED
-                && operation.refusal() == null && !operation.hasFailedCondition()
-                && operation.instruction().contains(Put.class::isInstance);
-    }
-
     private void register(RecordedOperation operation, Instruction part) {
-        if (part instanceof Grant) grantedLeases.add(part.lease());
+        if (part instanceof Grant) grants.putIfAbsent(part.lease(), operation);
         if (part instanceof Revoke) firstRevocationNanos.putIfAbsent(part.lease(), operation.invoked().nanos());
         KeySpan keys = part.writes() ? part.keys() : null;
         if (keys == null || !keys.isSingleKey()) return;
         String key = keys.first();
         if (firstWriteNanos.putIfAbsent(key, operation.invoked().nanos()) == null) writtenAreas.add(area(key));
+        if (!isExact() && operation.outcome() == Outcome.ANSWERED && operation.mayTakeEffect() && part instanceof Put
+                && !operation.instruction().contains(Branch.class::isInstance)) {
+            overwrites.computeIfAbsent(key, absent -> new ArrayList<>()).add(operation);
+        }
         // Without revisions, a store may keep its objects and locks in any form, and its sets and leases from watches.
         OperationFamily family = operation.family();
         if (family.isOfObjects() || (family == OperationFamily.LOCKS && operation.f().equals("lock-try")
@@ -132,7 +148,9 @@ public final class ReplayScope {
         for (RecordedOperation operation : operations) {
             boolean isCovered = isKnown.test(operation) && !operation.instruction().contains(this::dependsOnForeign);
             if (isCovered) kept.add(operation);
-            else if (operation.mayTakeEffect()) operation.instruction().visit(part -> makeForeign(operation, part));
+            else if (operation.mayTakeEffect() || operation.beganNanos() <= fromNanos) {
+                operation.instruction().visit(part -> makeForeign(operation, part));
+            }
         }
         return kept;
     }
@@ -140,21 +158,22 @@ public final class ReplayScope {
     private boolean isReplayable(RecordedOperation operation) {
         OperationFamily family = operation.family();
         if (!families.contains(family) || claim.withoutOperations().contains(operation.id())) return false;
+        if (operation.beganNanos() <= fromNanos) return false;
         if (operation.serializable() && (!revisions || operation.revision() == 0)) return false;
         if (othersCompact && RevisionInstructions.COMPACTED.equals(operation.refusal())) return false;
         return switch (family) {
-            case REGISTERS, SETS, LISTINGS, TRANSACTIONS -> true;
-            case COMPACTIONS, API -> revisions;
-            // The verifier undoes only the puts and deletions of plain keys.
-            default -> Allowances.beganNanos(operation) > lastLossNanos;
+            case COMPACTIONS, API, ELECTIONS -> revisions;
+            // A change of such an object builds on the one before it, so that no single one can be undone.
+            case COUNTERS, BANKS, LISTS -> operation.beganNanos() > lastLossNanos;
+            default -> true;
         };
     }
 
     /** A listing and a watch are compared key by key, so they only pass over the foreign keys. */
     private boolean dependsOnForeign(Instruction part) {
         long lease = part.lease();
-        boolean mayPreExist = header.isShared() || header.isOfTest() || grantedLeases.isEmpty();
-        if (lease != 0 && (foreignLeases.contains(lease) || (mayPreExist && !grantedLeases.contains(lease)))) {
+        boolean mayPreExist = header.isShared() || header.isOfTest() || grants.isEmpty();
+        if (lease != 0 && (foreignLeases.contains(lease) || (mayPreExist && !grants.containsKey(lease)))) {
             return true;
         }
         if (!hasOtherWriters || part instanceof Listing || part instanceof WatchDelivery) return false;
@@ -188,14 +207,20 @@ public final class ReplayScope {
         return firstWriteNanos.keySet();
     }
 
-    public Claim claim() {
-        return claim;
+    public Allowances allowances() {
+        return allowances;
+    }
+
+    /** Returns whether no step may fall short of the sequential store. */
+    public boolean isExact() {
+        return allowances.isEmpty();
     }
 
     public StoreContract contract() {
         return new StoreContract(revisions, header.omitsFields(), header.skipsEvents(), othersCompact, behindAdapter,
                 key -> !unlistedKeys.contains(key) && !isForeign(key),
-                key -> !unlistedKeys.contains(key) && !unwatchedKeys.contains(key) && !isForeign(key));
+                key -> !unlistedKeys.contains(key) && !unwatchedKeys.contains(key) && !isForeign(key),
+                key -> wasWrittenBy(new Cell.OfKey(key), lastLossNanos));
     }
 
     /** Returns from when on writes that are not replayed can make revisions; null if none can. */
@@ -203,8 +228,27 @@ public final class ReplayScope {
         return gapsSince;
     }
 
-    long firstWriteNanos(String key) {
-        return firstWriteNanos.getOrDefault(key, Long.MAX_VALUE);
+    /** Returns whether a request to write a key, or to grant a lease, was sent by a time. */
+    public boolean wasWrittenBy(Cell cell, long nanos) {
+        RecordedOperation grant = cell instanceof Cell.OfLease(long id) ? grants.get(id) : null;
+        Long first = cell instanceof Cell.OfKey(String key) ? firstWriteNanos.get(key)
+                : grant == null ? null : (Long) grant.invoked().nanos();
+        return first != null && first <= nanos;
+    }
+
+    /** Returns whether members that diverged by one time can still differ in a cell at another. A plain write ends that. */
+    boolean mayDiffer(Cell cell, long divergedNanos, long nanos) {
+        List<RecordedOperation> writes = overwrites.getOrDefault(cell.toString(), List.of());
+        int next = SequentialStore.countWhile(writes, one -> one.invoked().nanos() <= divergedNanos);
+        return wasWrittenBy(cell, divergedNanos)
+                && writes.subList(next, writes.size()).stream().takeWhile(one -> one.invoked().nanos() < nanos)
+                        .noneMatch(one -> one.completed().nanos() < nanos);
+    }
+
+    /** Returns the operation that has granted a lease; 0 if there is none. */
+    long grantOf(long lease) {
+        RecordedOperation grant = grants.get(lease);
+        return grant == null ? 0 : grant.id();
     }
 
     long firstRevocationNanos(long lease) {

@@ -13,11 +13,10 @@ public record RunCertificate(String history, Claim claim, List<CertificateStep> 
     /**
      * How much a certificate sets out to explain. Whatever it leaves out is reported as not proved.
      *
-     * @param exact whether it has no deviation. Only then are revisions replayed, since a loss may set them back.
      * @param withoutOperations operations that are left out, together with everything that depends on their writes
      */
-    public record Claim(boolean exact, Set<OperationFamily> withoutFamilies, Set<Long> withoutOperations) {
-        public static final Claim EXACT = new Claim(true, Set.of(), Set.of());
+    public record Claim(Set<OperationFamily> withoutFamilies, Set<Long> withoutOperations) {
+        public static final Claim WHOLE = new Claim(Set.of(), Set.of());
 
         public Claim {
             withoutFamilies = Set.copyOf(withoutFamilies);

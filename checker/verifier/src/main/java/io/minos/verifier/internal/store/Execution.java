@@ -43,6 +43,9 @@ public final class Execution {
 
         /** Notes that a step depends on the present state of some keys. */
         void observed(KeySpan keys);
+
+        /** Notes that a step depends on whether a lease exists. */
+        void observedLease(long id);
     }
 
     private final SequentialStore store;
@@ -158,6 +161,17 @@ public final class Execution {
         if (old != null) change(key, null, old);
     }
 
+    public SequentialStore.@Nullable LiveLease lease(long id) {
+        memory.observedLease(id);
+        return store.lease(id);
+    }
+
+    /** Grants or renews a lease, or ends the lease if the value is null. */
+    public void setLease(long id, SequentialStore.@Nullable LiveLease lease) {
+        if (lease == null && store.lease(id) == null) return;
+        store.append(new SequentialStore.LeaseVersion(id, lease, position, operation));
+    }
+
     public boolean hasWritten() {
         return hasWritten;
     }
@@ -183,8 +197,9 @@ public final class Execution {
 
     /** Requires that a response shows a key as the store holds it. Null stands for a key that is absent. */
     public void requireEntry(String key, @Nullable KeyEntry shown, @Nullable KeyEntry held) {
-        if (contract.agrees(shown, held)) return;
-        require(false, new Cell.OfKey(key), () -> "it shows " + key + " as " + (shown == null ? "absent" : shown)
+        Mismatch.Field wrong = contract.difference(shown, held);
+        if (wrong == null || isWaived.test(new Cell.OfKey(key))) return;
+        throw new Mismatch(new Cell.OfKey(key), wrong, () -> "it shows " + key + " as " + (shown == null ? "absent" : shown)
                 + ", but the key is " + (held == null ? "absent" : held));
     }
 }

@@ -4,12 +4,28 @@ import java.util.function.Supplier;
 
 /** Says that a step is impossible in the present state. A search meets millions of these, so they have no stack. */
 public final class Mismatch extends RuntimeException {
+    /** The field of a response that the store contradicts. */
+    public enum Field {
+        /** The revision in the header is one that the store has left behind, or has not reached. */
+        REVISION,
+        /** No write is left that could bring the store to the revision in the header. */
+        GAP,
+        PRESENCE, VALUE, MOD, CREATE, VERSION, LEASE,
+        OTHER
+    }
+
     private final Cell cell;
+    private final Field field;
     private final Supplier<String> reason;
 
     /** @param cell a part of the state that must be different for the step to be possible */
     public Mismatch(Cell cell, Supplier<String> reason) {
+        this(cell, Field.OTHER, reason);
+    }
+
+    public Mismatch(Cell cell, Field field, Supplier<String> reason) {
         super(null, null, false, false);
+        this.field = field;
         this.cell = cell;
         this.reason = reason;
     }
@@ -20,6 +36,10 @@ public final class Mismatch extends RuntimeException {
 
     public Cell cell() {
         return cell;
+    }
+
+    public Field field() {
+        return field;
     }
 
     @Override

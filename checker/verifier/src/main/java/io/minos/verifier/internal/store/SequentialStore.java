@@ -28,6 +28,14 @@ public final class SequentialStore {
      */
     public record LiveLease(long ttlSeconds, long livesUntilNanos) {}
 
+    /**
+     * One change of a lease.
+     *
+     * @param lease null if the lease has ended
+     * @param position the number of the step that made the change
+     */
+    public record LeaseVersion(long id, @Nullable LiveLease lease, int position, long operation) {}
+
     /** A state of the past, which has the changes up to a revision that were made before a step. */
     public record View(long revision, int position) {
         public static final View PRESENT = new View(Long.MAX_VALUE, Integer.MAX_VALUE);
@@ -48,7 +56,9 @@ public final class SequentialStore {
     private final NavigableMap<String, KeyEntry> present = new TreeMap<>();
     /** The step at which a fault has undone a version. */
     private final Map<KeyVersion, Integer> lostAt = new HashMap<>();
-    private final Map<Long, LiveLease> leases = new HashMap<>();
+    /** The changes of each lease that were not lost, in order. */
+    private final Map<Long, List<LeaseVersion>> leases = new HashMap<>();
+    private final Map<Integer, LeaseVersion> leaseChanges = new HashMap<>();
     private final Map<Long, Map<String, KeyEntry>> attachedKeys = new HashMap<>();
     private final List<Long> compactions = new ArrayList<>(List.of(-1L));
     private long revision = FIRST_REVISION;
@@ -153,12 +163,31 @@ public final class SequentialStore {
     }
 
     public @Nullable LiveLease lease(long id) {
-        return leases.get(id);
+        LeaseVersion last = leaseVersion(id, 0);
+        return last == null ? null : last.lease;
     }
 
-    /** Grants or renews a lease, or ends the lease if the value is null. */
-    public void setLease(long id, @Nullable LiveLease lease) {
-        journal.set(leases, id, lease);
+    /** Returns the last change of a lease, or the one that lies so many changes before it; null if there is none. */
+    public @Nullable LeaseVersion leaseVersion(long id, int depth) {
+        List<LeaseVersion> all = leases.getOrDefault(id, List.of());
+        return depth < all.size() ? all.get(all.size() - 1 - depth) : null;
+    }
+
+    /** Returns what a step has done to a lease; null if it has changed none. */
+    public @Nullable LeaseVersion leaseChangeOf(int position) {
+        return leaseChanges.get(position);
+    }
+
+    void append(LeaseVersion version) {
+        journal.append(leases.computeIfAbsent(version.id, absent -> new ArrayList<>()), version);
+        journal.set(leaseChanges, version.position, version);
+    }
+
+    /** Undoes the last change of a lease. */
+    public void loseLeaseChange(long id) {
+        List<LeaseVersion> all = leases.getOrDefault(id, List.of());
+        LeaseVersion last = all.removeLast();
+        journal.onUndo(() -> all.add(last));
     }
 
     /** Returns the revision of the last compaction; -1 if there was none, as in etcd. */

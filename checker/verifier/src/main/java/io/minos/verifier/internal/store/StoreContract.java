@@ -14,19 +14,27 @@ import org.jspecify.annotations.Nullable;
  *     by one, and in which the deletion of a missing key may make an event
  * @param isListed whether a read of a prefix must be right about a key
  * @param isWatched whether a watch must be right about a key
+ * @param isLosable whether a step may undo a change of a key, so that a watch may have seen another history of that key
  */
 public record StoreContract(boolean revisions, boolean omitsFields, boolean skipsEvents, boolean othersCompact,
-        boolean behindAdapter, Predicate<String> isListed, Predicate<String> isWatched) {
+        boolean behindAdapter, Predicate<String> isListed, Predicate<String> isWatched, Predicate<String> isLosable) {
 
     /** Returns whether a response shows a key as the store holds it. Null stands for a key that is absent. */
     public boolean agrees(@Nullable KeyEntry shown, @Nullable KeyEntry held) {
-        if (shown == null || held == null) return shown == null && held == null;
+        return difference(shown, held) == null;
+    }
+
+    /** Returns the first field in which they differ; null if they agree. */
+    Mismatch.@Nullable Field difference(@Nullable KeyEntry shown, @Nullable KeyEntry held) {
+        if (shown == null || held == null) return shown == null && held == null ? null : Mismatch.Field.PRESENCE;
+        if (!shown.key().equals(held.key())) return Mismatch.Field.PRESENCE;
+        if (!shown.value().equals(held.value())) return Mismatch.Field.VALUE;
+        if (!agrees(shown.mod(), held.mod())) return Mismatch.Field.MOD;
+        if (!agrees(shown.create(), held.create())) return Mismatch.Field.CREATE;
+        if (!agrees(shown.version(), held.version())) return Mismatch.Field.VERSION;
         // A store that reports a key's create revision also reports that the key has no lease.
         boolean showsLease = shown.lease() != 0 || (shown.create() != 0 && !omitsFields);
-        return shown.key().equals(held.key()) && shown.value().equals(held.value())
-                && (!showsLease || shown.lease() == held.lease())
-                && agrees(shown.create(), held.create()) && agrees(shown.mod(), held.mod())
-                && agrees(shown.version(), held.version());
+        return showsLease && shown.lease() != held.lease() ? Mismatch.Field.LEASE : null;
     }
 
     /** Returns whether a response shows a revision or a version rightly, or not at all. */

@@ -116,8 +116,8 @@ public final class SetupKnossosCommand extends Subcommand {
     }
 
     private static Finding readAfterWrite(Knossos knossos, String read) {
-        List<Span<Register.Action>> history = List.of(new Span<>(0, 0, 1, new Register.Action.Write("written", 0, null)),
-                new Span<>(2, 2, 3, new Register.Action.Read(Cell.of(read))));
+        List<Span<Register.Action>> history = List.of(new Span<>(0, 0, 1, new Register.Action.Write("written", null)),
+                new Span<>(2, 2, 3, new Register.Action.Read(new Cell(read))));
         return knossos.check(history, new Register("x"), new Budget(System::nanoTime, TIME_PER_TRIAL.toNanos(), 1));
     }
 }

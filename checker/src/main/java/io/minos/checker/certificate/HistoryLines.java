@@ -1,4 +1,4 @@
-package io.minos.checker.certificate.internal;
+package io.minos.checker.certificate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -19,10 +19,10 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /** Gives the verifier the lines of a history: those of its file, and only without a file those that it would have. */
-final class HistoryLines {
+public final class HistoryLines {
     private HistoryLines() {}
 
-    static ParsedHistory parse(History history) {
+    public static ParsedHistory parse(History history) {
         Path file = history.derived(HistorySource.class, none -> new HistorySource(null)).file();
         if (file == null) return parse(history, HistoryLines::line);
         try (JsonLines lines = new JsonLines(SavedText.open(file), "the history")) {
