@@ -53,6 +53,8 @@ public record TxnReport(List<TxnAnomaly> anomalies, Map<Phenomenon, Long> counts
         Set<ConsistencyModel> ruledOut = ruledOut(true);
         if (ruledOut.isEmpty()) return "No consistency model is ruled out.";
         String trusting = ruledOut.equals(ruledOut(false)) ? "" : ", if its revisions are right";
+        // A read that misses its transaction's own write fails the search at every level, and other such reads do not.
+        if (counts.containsKey(Phenomenon.INTERNAL)) return "The store violated " + join(ruledOut, " and ") + trusting + ".";
         // Cycles say nothing for a model between read committed and consistent view, which only the search decides.
         List<ConsistencyModel> possible = Stream.of(ConsistencyModel.values())
                 .filter(model -> ConsistencyModel.STRONG_READ_COMMITTED.contains(model) || model.forbids(Phenomenon.G_SINGLE))

@@ -74,9 +74,8 @@ public final class CustomCheck implements Check {
     }
 
     /** Returns the check of another tool's history. */
-    public static Check of(Recording recording, Specification specification, Duration timeMax) {
-        return new CustomCheck(specification.getClass().getName(), () -> specification,
-                history -> JepsenTerms.entries(recording), timeMax);
+    public static Check of(String name, Recording recording, Supplier<Specification> specifications, Duration timeMax) {
+        return new CustomCheck(name, specifications, history -> JepsenTerms.entries(recording), timeMax);
     }
 
     private static List<Entry<CustomAction>> entries(String kind, History history) {

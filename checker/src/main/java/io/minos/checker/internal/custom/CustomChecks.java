@@ -1,6 +1,8 @@
 package io.minos.checker.internal.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.internal.CustomJson;
@@ -13,6 +15,7 @@ import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the models and checkers of a run's {@link CustomWorkload}s. */
 public final class CustomChecks {
@@ -26,7 +29,11 @@ public final class CustomChecks {
      */
     public static CheckSelection addTo(CheckSelection selection, History history, List<WorkloadDefinition> given,
             Duration timeMax) {
-        return new CheckSelection(selection.checks().stream().map(check -> {
+        // Another program's history need not state its workloads.
+        Stream<Check> unstated = given.stream().filter(workload -> !history.run().path(PlannedWorkloads.WORKLOADS).has(workload.kind()))
+                .filter(workload -> workload instanceof CustomWorkload && kindsForPrograms(history).contains(workload.kind()))
+                .map(workload -> CustomCheck.ofRun(workload.kind(), ((CustomWorkload) workload)::specification, timeMax));
+        return new CheckSelection(Stream.concat(selection.checks().stream().map(check -> {
             if (!check.name().startsWith(PlannedWorkloads.CHECK_PREFIX)) return check;
             String kind = check.name().substring(PlannedWorkloads.CHECK_PREFIX.length());
             try {
@@ -34,7 +41,14 @@ public final class CustomChecks {
             } catch (IllegalArgumentException e) {
                 return PlannedWorkloads.missingCheck(check.name(), kind, "cannot be checked: " + e.getMessage());
             }
-        }).toList(), selection.skipped());
+        }), unstated).toList(), selection.skipped());
+    }
+
+    /** Returns the kinds of users' workloads for which a history names neither a built-in model nor a class. */
+    public static List<String> kindsForPrograms(History history) {
+        return history.operations(CustomAction.class).stream().map(one -> ((CustomAction) one.action()).workload()).distinct()
+                .filter(kind -> history.run().path(PlannedWorkloads.WORKLOADS).path(kind).path(PlannedWorkloads.JUDGED_BY).isEmpty())
+                .toList();
     }
 
     /** Throws a {@link HarnessFailure} if a workload of this run cannot be checked. */
@@ -56,7 +70,7 @@ public final class CustomChecks {
         if (judgedBy.has("model")) return () -> new Specification.BuiltIn(judgedBy.get("model").asText());
         if (!judgedBy.has("class")) {
             throw new IllegalArgumentException("a program judges it, and Minos starts no program for a history alone;"
-                    + " use recheck with --scenario FILE");
+                    + " use recheck with --scenario FILE, or check with --model PROGRAM");
         }
         Class<? extends CustomWorkload> type = WorkloadRegistry.ofClass(judgedBy.get("class").asText()).getClass();
         return CustomJson.to(judgedBy.path("parameters"), type)::specification;

@@ -31,6 +31,9 @@ class CheckCommandTest {
     private static final String INVALID = VALID.replace(":read, :value 1", ":read, :value 2");
     /** A value that is written twice is not for zones. */
     private static final String TWICE = VALID + VALID;
+    private static final String HEADER = """
+            {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
+            """;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -44,6 +47,66 @@ class CheckCommandTest {
 
     private int check(String... arguments) {
         return Main.execute(Stream.concat(Stream.of("check"), Stream.of(arguments)).toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
+    }
+
+    /** The model's state is a number, and its only operation adds 1 and returns the sum. */
+    private String counterModel() throws IOException {
+        return "sh " + file("model.sh", """
+                echo '{"state":0}'
+                while read -r step; do
+                  state=${step#*'"state":'}; next=$((${state%%,*} + 1))
+                  echo "{\\"state\\":$next,\\"result\\":$next}"
+                done
+                """);
+    }
+
+    private static String increments(int... results) {
+        var lines = new StringBuilder(HEADER);
+        for (int i = 0; i < 2 * results.length; i++) {
+            lines.append(("{'index':%d,'time':%<d,'process':'0','type':'%s','f':'tally:next','value':{'key':'n','readOnly':false,'request':null%s}}%n")
+                    .formatted(i + 1, i % 2 == 0 ? "invoke" : "ok", i % 2 == 0 ? "" : ",'result':" + results[i / 2]).replace('\'', '"'));
+        }
+        return lines.toString();
+    }
+
+    @Test
+    void a_program_is_the_model_of_histories_in_any_format() throws IOException {
+        String edn = "{:process 0, :type :invoke, :f :next}\n{:process 0, :type :ok, :f :next, :value %d}\n";
+        String model = counterModel();
+
+        assertThat(check(file("a.edn", edn.formatted(1) + edn.formatted(2)), file("a.jsonl", increments(1, 2)), "--model", model)).as("%s%s", out, err).isZero();
+        assertThat(check(file("b.edn", edn.formatted(1) + edn.formatted(1)), "--model", model)).isEqualTo(1);
+        assertThat(check(file("b.jsonl", increments(1, 1)), "--model", model)).isEqualTo(1);
+        assertThat(check(file("b.jsonl", increments(1, 1)))).isEqualTo(2);
+        assertThat(check(file("b.edn", ""), "--model", "./no-such-model")).isEqualTo(254);
+    }
+
+    @Test
+    void a_baseline_decides_the_exit_code_of_a_history_in_the_own_format() throws IOException {
+        String history = file("stale.jsonl", HEADER + """
+                {"index":1,"time":1,"process":"0","type":"invoke","f":"write","value":{"key":"x","value":"a"}}
+                {"index":2,"time":2,"process":"0","type":"ok","f":"write","value":{"key":"x","value":"a"}}
+                {"index":3,"time":3,"process":"0","type":"invoke","f":"read","value":{"key":"x"}}
+                {"index":4,"time":4,"process":"0","type":"ok","f":"read","value":{"key":"x","kv":null}}
+                {"index":5,"time":5,"process":"0","type":"invoke","f":"read","value":{"key":"x"}}
+                {"index":6,"time":6,"process":"0","type":"ok","f":"read","value":{"key":"x","kv":{"key":"x","value":"a"}}}
+                """);
+        String entry = "accepted:\n  - {finding: %s, reason: known, with: [%<s without a fault]}\n";
+
+        assertThat(check(history, "--baseline", file("stale.yaml", entry.formatted("stale-read")))).as("%s%s", out, err).isZero();
+        assertThat(check(history, "--baseline", file("lost.yaml", entry.formatted("lost-write")))).isEqualTo(1);
+        assertThat(check(file("bad.edn", INVALID), "--model", "register", "--baseline", file("stale.yaml", entry.formatted("stale-read")))).isEqualTo(254);
+    }
+
+    @Test
+    void a_transaction_that_misses_its_own_write_is_not_said_to_keep_a_weaker_level() throws IOException {
+        String history = file("own.edn", """
+                {:process 0, :type :invoke, :f :txn, :value [[:append 4 7] [:r 4 nil]]}
+                {:process 0, :type :ok, :f :txn, :value [[:append 4 7] [:r 4 nil]]}
+                """);
+
+        assertThat(check(history, "--model", "list-append", "--consistency-model", "snapshot-isolation")).isEqualTo(1);
+        assertThat(out.toString()).contains("The store violated").doesNotContain("does not rule out");
     }
 
     @Test

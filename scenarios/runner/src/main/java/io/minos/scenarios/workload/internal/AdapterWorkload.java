@@ -62,6 +62,12 @@ public record AdapterWorkload(String kind, int share,
                 Path.of(""));
     }
 
+    /** Returns a workload that only judges the recorded operations of its kind. */
+    public static AdapterWorkload judging(String kind, List<String> model) {
+        return new AdapterWorkload(kind, 2, List.of(), List.of(), List.of(), List.of(), model, List.of(), 5, 60,
+                Path.of("").toAbsolutePath());
+    }
+
     /** Returns what is wrong with the workload, as a predicate. */
     public Optional<String> flaw() {
         Optional<String> badName = Stream.of(List.of(kind), writes, reads, finals, drain).flatMap(List::stream)

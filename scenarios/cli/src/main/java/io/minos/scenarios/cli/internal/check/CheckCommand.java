@@ -23,10 +23,12 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Linearization;
 import io.minos.checker.verdict.Verdict;
-import io.minos.checker.workload.Specification;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.console.internal.Conclusion;
 import io.minos.scenarios.console.internal.FailureLog;
@@ -122,9 +124,13 @@ public final class CheckCommand extends StoreCommand {
     @Mixin
     private ElleOptions elle;
 
+    @Mixin
+    private BaselineOption accepted;
+
     /** The directories with the reports, by the positions of their files. */
     private final Map<Integer, Path> reports = new HashMap<>();
     private final List<CheckedFile> checked = new ArrayList<>();
+    private Baseline baseline = Baseline.NONE;
 
     @Override
     protected int perform() throws Exception {
@@ -141,19 +147,23 @@ public final class CheckCommand extends StoreCommand {
         }
         boolean whole = areWhole();
         Map<Path, ModelSpec> specs = new LinkedHashMap<>();
-        Optional<Specification> own = subject.ownModel(guarantees, options);
+        Optional<OwnModel> own = subject.ownModel(guarantees, options);
+        baseline = accepted.read();
+        if (baseline.given() && !whole && (own.isEmpty() || !files.stream().map(HistoryFile::in).allMatch(CheckCommand::isOwnRun))) {
+            throw new ScenarioException("--baseline is for histories in Minos's format, checked without a built-in --model");
+        }
         if (!whole && own.isEmpty()) {
             files.forEach(file -> specs.put(file, subject.spec(declared(file), guarantees, options)));
             specs.values().stream().filter(ModelSpec::hasConsistencyModels).forEach(each -> elle.requireForbiddenBy(each.consistency()));
         }
         Set<String> models = specs.values().stream().map(ModelSpec::model).collect(Collectors.toSet());
         String name = models.size() == 1 ? models.iterator().next()
-                : own.map(model -> model.getClass().getName()).orElse("");
+                : own.map(OwnModel::name).orElse("");
         if (files.isEmpty()) {
             throw new ScenarioException("which history? give one FILE or more");
         }
         try (var workers = new Workers(options.jobs())) {
-            Function<Path, CheckedFile> judging = whole ? byAll()
+            Function<Path, CheckedFile> judging = whole ? file -> whole(file, Optional.empty())
                     : own.isPresent() ? file -> byOwnModel(file, own.get()) : byModel(specs, workers);
             try (var printer = new ProgressPrinter(() -> progress(checked.size(), workers), spec.commandLine().getErr(), false, false)) {
                 for (Path file : files) {
@@ -252,20 +262,17 @@ public final class CheckCommand extends StoreCommand {
         }
     }
 
-    private Function<Path, CheckedFile> byAll() {
-        Judge judge = InstalledKnossos.addTo(options.judge(new ForkJoinPool(options.jobs())))
-                .requiringProofs(options.proofs(Optional.empty()));
-        return file -> whole(file, judge);
-    }
-
     /** By every check that it gives something to judge, as a run is. */
-    private CheckedFile whole(Path path, Judge judge) {
+    private CheckedFile whole(Path path, Optional<OwnModel> model) {
         PrintWriter terminal = terminal();
+        var threads = new ForkJoinPool(options.jobs());
+        Judge judge = InstalledKnossos.addTo(options.judge(threads)).requiringProofs(options.proofs(Optional.empty()));
         try {
             if (given() == null) HistoryFile.format(path); // It says best why a file is no history.
             RunHistory run = new RunHistory(path, guarantees);
             Path file = run.file();
-            Judgement judgement = run.judge(judge);
+            List<WorkloadDefinition> workloads = model.map(own -> own.workloadsOf(run.history(), file)).orElse(List.of());
+            Judgement judgement = baseline.recordIn(run.judge(judge.withWorkloads(workloads)));
             if (printsProse()) {
                 if (files.size() > 1) {
                     terminal.println(file);
@@ -278,11 +285,13 @@ public final class CheckCommand extends StoreCommand {
                 run.report(report, judgement);
                 reported(report);
             }
-            return CheckedFile.whole(file, judgement);
+            return CheckedFile.whole(file, judgement, baseline);
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(path.toString(), FailureLog.line(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            threads.shutdown();
         }
     }
 
@@ -354,19 +363,16 @@ public final class CheckCommand extends StoreCommand {
         if (txns.isEmpty()) return Optional.empty();
         CheckResult result = TxnFileJudge.judge(txns.get(), model, judge.requiringProofs(proofs));
         return elle.directory().isPresent() && result.verdict() != Verdict.VALID ? Optional.empty() : Optional.of(
-                new CheckedFile(file.toString(), written.toString(), result.verdict(), result, null, null, null));
+                new CheckedFile(file.toString(), written.toString(), result.verdict(), result, null, null, null, null));
     }
 
-    private CheckedFile byOwnModel(Path file, Specification model) {
+    private CheckedFile byOwnModel(Path file, OwnModel model) {
         try {
-            if (isOwnRun(HistoryFile.in(file))) {
-                throw new HarnessFailure(file
-                        + " is a run of Minos, which names its workloads' classes itself: omit --model");
-            }
+            if (isOwnRun(HistoryFile.in(file))) return whole(file, Optional.of(model));
             Recording keyed = read(file, given()).by(subject.keys());
             Recording recording = new QuotedScalars(keyed, "", () -> false).example().map(text -> keyed.withRemark(
                     PlainText.line("your model gets \"" + text + "\" and " + text + " as one value"))).orElse(keyed);
-            Check check = CustomCheck.of(recording, model, options.time());
+            Check check = CustomCheck.of(model.name(), recording, model.specifications(), options.time());
             Judgement judgement = judge(file, recording, check, options.judge());
             if (isReported(judgement)) report(file, recording, judgement, List.of());
             return CheckedFile.of(recording, judgement, Optional.empty());

@@ -1,14 +1,12 @@
 package io.minos.scenarios.cli.internal.check;
 
 import io.minos.checker.check.told.NamedCheck;
-import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.workload.Specification;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -20,8 +18,8 @@ import picocli.CommandLine.Option;
 /** What a history's operations were done to, and what it promises. */
 public final class SubjectOptions {
     @Option(names = {"--model", "-m"}, paramLabel = "M",
-            description = "Model to check the history against: one of --models, or the class of your own model or "
-                    + "checker. Not needed for runs of Minos, Maelstrom or etcd's robustness tests.")
+            description = "Model to check the history against: one of --models, the class of your own model or "
+                    + "checker, or the command of a model, such as ./model.py. Not needed for runs of Minos, Maelstrom or etcd's robustness tests.")
     private @Nullable String model;
 
     @Option(names = "--initial", paramLabel = "VALUE",
@@ -56,17 +54,13 @@ public final class SubjectOptions {
         return model == null && initial == null && total == null && !overdrafts && keys == Recording.Keys.AUTO && refused == null;
     }
 
-    /** Returns the user's model or checker, if the model is the name of a class. */
-    Optional<Specification> ownModel(GuaranteeOptions guarantees, JudgeOptions judge) {
-        if (model == null || !model.contains(".")) return Optional.empty();
+    /** Returns the user's model or checker, if the model is a class or a command. */
+    Optional<OwnModel> ownModel(GuaranteeOptions guarantees, JudgeOptions judge) {
+        if (model == null || !OwnModel.isNamedBy(model)) return Optional.empty();
         judge.refuseEngines(model);
         refuse("each option about initial values, banks, refusals or guarantees",
                 initial != null || total != null || overdrafts || refused != null || !guarantees.isEmpty(), "built-in models", model);
-        try {
-            return Optional.of(WorkloadRegistry.instance(model, Specification.class));
-        } catch (IllegalArgumentException e) {
-            throw new ScenarioException("--model: " + e.getMessage());
-        }
+        return Optional.of(OwnModel.named(model));
     }
 
     Recording.Keys keys() {
