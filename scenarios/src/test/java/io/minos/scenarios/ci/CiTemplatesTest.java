@@ -96,7 +96,8 @@ class CiTemplatesTest {
         job.gitlab("for each in " + String.join(" ", commands.keySet()) + "; do minos $each; done",
                 "MINOS_PACKAGE=minos.tar.gz", "MINOS_BASELINE=ours");
 
-        assertThat(job.calls()).contains("sweep").isEqualTo(commands.keySet().stream()
+        // The command check refuses a baseline for the history of another tool.
+        assertThat(job.calls()).contains("sweep").isEqualTo(commands.keySet().stream().filter(name -> !name.equals("check"))
                 .filter(name -> commands.get(name).getCommandSpec().options().stream()
                         .anyMatch(option -> option.longestName().equals("--baseline") && !option.required()))
                 .toList());
