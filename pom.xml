@@ -59,7 +59,7 @@
          The JVMs outnumber the processors, so a collector with threads would only spin. Verifying the bytecode of javac finds nothing.
          A small metaspace costs a full collection each time it grows.
          Huge pages save a tenth of the processor time in a virtual machine. Only Linux has that option. -->
-    <test.flags>-Xms400m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${chronicle.flags}</test.flags>
+    <test.flags>-Xms400m -Xmx2g -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${chronicle.flags}</test.flags>
     <!-- Maven runs the plain tests, or those that -Dtest names. -->
     <excludedGroups>programs,builds,long</excludedGroups>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

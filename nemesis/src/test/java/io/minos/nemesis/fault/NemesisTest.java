@@ -38,9 +38,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Faults on real processes and real connections, their evidence, and what is written down of them. */
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT)
 final class NemesisTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final long SEED = 7;
