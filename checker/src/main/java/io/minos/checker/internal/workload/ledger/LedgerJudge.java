@@ -44,6 +44,8 @@ public final class LedgerJudge {
     public static final String FINAL_BALANCE = "final-balance";
     /** The second search of an object may do so many times the work of the first, which about fills its memory. */
     private static final int LAST_EFFORT = 20;
+    /** So many operations are the beginning of a ledger. */
+    private static final int BEGINNING = 500;
 
     private final Set<Long> markedReads;
     private final Set<Long> finalReads;
@@ -179,6 +181,15 @@ public final class LedgerJudge {
         if (finding instanceof Explained explained && explained.proved()) ruling.proved();
         else if (finding instanceof Undecided) ruling.searchGaveUp("the search for an order reached its limits");
         else ruling.noAnomalyFound();
+    }
+
+    /** Returns the violation if one of the first reads is out of bounds. That refutes most guesses of the opening balances. */
+    Optional<LedgerFinding> refuteBeginning(Ledger ledger) {
+        if (ledger.postings().size() <= BEGINNING) return Optional.empty();
+        long end = ledger.postings().get(BEGINNING).invoked();
+        Ledger beginning = ledger.with(ledger.postings().stream()
+                .filter(one -> (one.writes() ? one.invoked() : one.completed()) < end).toList());
+        return Optional.of(anomalies(SumBounds.of(beginning, level), SumBounds::outOfBounds)).filter(found -> !found.isEmpty()).map(Refuted::new);
     }
 
     /** A loss is claimed only if the history has no explanation without one. */

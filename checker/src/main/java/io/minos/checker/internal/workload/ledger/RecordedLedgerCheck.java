@@ -79,7 +79,7 @@ public final class RecordedLedgerCheck implements Check {
         Ledger undecided = null;
         for (List<Long> balances : openings.balances()) {
             Ledger ledger = object.opening(balances);
-            LedgerFinding finding = judge.decide(ledger);
+            LedgerFinding finding = judge.refuteBeginning(ledger).orElseGet(() -> judge.decide(ledger));
             if (finding instanceof LedgerFinding.Explained) {
                 judge.add(ledger, finding);
                 return;
