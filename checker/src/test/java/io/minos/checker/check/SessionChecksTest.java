@@ -56,6 +56,10 @@ class SessionChecksTest {
             valid;                 +5000 | leader n2 3 | +7000 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
             valid;                 fault f1 pause n1 | +15000 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6 | healed f1 true
             outlives;              fault f1 pause n1 | +500 | healed f1 true | +15000 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
+            outlives;              leader n1 2 | +2000 | fault f1 pause n2 | +500 | healed f1 true | +8100 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
+            valid;                 leader n1 2 | +2000 | fault f1 pause n2 | +500 | healed f1 true | +7900 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
+            valid;                 leader n1 2 | +2000 | fault f1 pause n1 | leader n2 3 | healed f1 true | +8100 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
+            valid;                 +2000 | fault f1 pause n2 | +500 | healed f1 true | +8100 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
             valid;                 1? alive 7 2 | +9000 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
             valid;                 +9000 | 1 alive 7 2 | +9000 | 0 range l/ l/a=1~5^7 l/b=1~6^7 @6
             valid;                 +15000 | 0 sfinal l/ l/a=1~5^7 l/b=1~6^7 @6

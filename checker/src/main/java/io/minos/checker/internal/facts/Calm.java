@@ -6,7 +6,9 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,8 +21,9 @@ public final class Calm {
 
     /** From this time on the value holds; {@link Long#MAX_VALUE}: a fault is active. */
     private final TreeMap<Long, Long> sinceNanos = new TreeMap<>();
-    /** The elections, and the starts and exits of nodes, any of which may have changed the leader unseen. */
+    /** The elections, and the starts and exits that may have changed the leader unseen. */
     private final TreeSet<Long> leaderChanges = new TreeSet<>();
+    private final boolean hasTerms;
 
     public static Calm of(History history) {
         return history.derived(Calm.class, Calm::new);
@@ -28,14 +31,23 @@ public final class Calm {
 
     private Calm(History history) {
         Set<String> active = new HashSet<>();
+        String leader = null;
+        hasTerms = history.notes(F.LEADER).stream().anyMatch(note -> note.value() != null && note.value().path("term").asLong() > 0);
         for (Event note : history.notes()) {
             String id = note.value() == null ? "" : note.value().path("id").asText();
+            String node = note.value() == null ? "" : note.value().path("node").asText();
             switch (note.f()) {
                 case F.FAULT_INJECT -> active.add(id);
                 case F.FAULT_HEALED -> {
                     if (EventIndex.of(history).endsFault(note)) active.remove(id);
                 }
-                case F.LEADER, F.NODE_STATE -> leaderChanges.add(note.timeNanos());
+                case F.LEADER -> {
+                    leader = node;
+                    leaderChanges.add(note.timeNanos());
+                }
+                case F.NODE_STATE -> {
+                    if (!hasTerms || leader == null || leader.equals(node)) leaderChanges.add(note.timeNanos());
+                }
                 default -> {
                     continue;
                 }
@@ -45,15 +57,12 @@ public final class Calm {
     }
 
     /**
-     * Returns for how long a lease should have been over at a time, or a negative number. A fault or a new leader may
-     * let every lease run anew.
+     * Returns for how long a lease should have been over at a time, in the present stable period, or a negative number.
      *
      * @param ttlSeconds 0 if it is not known
      */
     public long overdueNanos(long renewedNanos, long ttlSeconds, long nanos) {
-        long since = sinceNanos(nanos);
-        if (ttlSeconds == 0 || since == Long.MAX_VALUE) return -1;
-        return Math.max(0, nanos - Math.max(renewedNanos, since)) - Math.min(ttlSeconds, Long.MAX_VALUE / SECOND) * SECOND;
+        return ttlSeconds == 0 || sinceNanos(nanos) == Long.MAX_VALUE ? -1 : overdue(renewedNanos, ttlSeconds, nanos).getLast();
     }
 
     /**
@@ -61,12 +70,27 @@ public final class Calm {
      * that outlasts many such periods is not explained by that.
      */
     public long overdueUnderLeaderNanos(long renewedNanos, long ttlSeconds, long nanos) {
-        long from = Math.max(renewedNanos, Objects.requireNonNullElse(leaderChanges.floor(nanos), 0L));
-        long sum = Math.max(0, overdueNanos(renewedNanos, ttlSeconds, nanos));
-        for (long end : from < nanos ? sinceNanos.subMap(from, false, nanos, true).keySet() : Set.<Long>of()) {
-            sum += Math.max(0, overdueNanos(renewedNanos, ttlSeconds, end - 1));
+        return overdue(renewedNanos, ttlSeconds, nanos).stream().mapToLong(each -> Math.max(0, each)).sum();
+    }
+
+    /**
+     * Returns by how much each period of the last leader outlasts a lease. A new leader starts its time to live again,
+     * and a fault only suspends it. Without terms an election may go unseen, so that every fault counts as one.
+     */
+    private List<Long> overdue(long renewedNanos, long ttlSeconds, long nanos) {
+        long from = Math.min(nanos, Math.max(renewedNanos, Objects.requireNonNullElse(leaderChanges.floor(nanos), 0L)));
+        long ttlNanos = Math.min(ttlSeconds, Long.MAX_VALUE / SECOND) * SECOND;
+        List<Long> ends = new ArrayList<>(sinceNanos.subMap(from, false, nanos, true).keySet());
+        ends.add(nanos);
+        List<Long> overdue = new ArrayList<>();
+        long left = ttlNanos;
+        for (long end : ends) {
+            long stable = sinceNanos(from) == Long.MAX_VALUE ? 0 : end - from;
+            overdue.add(stable - left);
+            left = hasTerms ? Math.max(0, left - stable) : ttlNanos;
+            from = end;
         }
-        return sum;
+        return overdue;
     }
 
     /** Returns whether an operation began at least so long after the last disturbance, and ended before the next. */
