@@ -68,7 +68,7 @@ class ArrowsTest {
             Map.entry("safety", "certificate linear txn txn.internal.check knossos check.told internal.isolation"
                     + " internal.weak internal.relaxation internal.durability internal.response internal.revision"
                     + " internal.lease internal.watch internal.etcd.admin internal.etcd.api internal.etcd.auth"
-                    + " internal.etcd.election internal.etcd.watch internal.workload.bank internal.workload.counter"
+                    + " internal.etcd.election internal.etcd.imported internal.workload.bank internal.workload.counter"
                     + " internal.workload.ledger internal.workload.listappend internal.workload.longfork"
                     + " internal.workload.objects internal.workload.predicate internal.workload.queue"
                     + " internal.workload.register internal.workload.set"),

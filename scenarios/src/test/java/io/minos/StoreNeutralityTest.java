@@ -27,14 +27,14 @@ class StoreNeutralityTest {
     private static final List<String> STORES =
             List.of("etcd", "reference", "zookeeper", "redis", "nats", "kine", "kine/postgres", "kubernetes");
     /**
-     * The readers of older histories, the vocabulary of {@code --model etcd}, which the list of models names, and the
-     * flags in which common programs take a password, which any scenario's commands may have.
+     * The readers of older histories, and the flags in which common programs take a password, which any scenario's
+     * commands may have.
      */
     private static final Set<String> EXEMPT_CLASSES =
-            Set.of("OlderHistories", "OlderProfiles", "EtcdWords", "SecretPlaces");
+            Set.of("OlderHistories", "OlderProfiles", "SecretPlaces");
     /** These were public in a release, so they cannot be renamed. */
     private static final Pattern RELEASED =
-            Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore|EtcdWords\\.ETCD)\\b");
+            Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore)\\b");
     /** Jobs run beside any store, and select its pods by this label. */
     private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 

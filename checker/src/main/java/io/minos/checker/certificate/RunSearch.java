@@ -65,6 +65,19 @@ public final class RunSearch {
         millis = (System.nanoTime() - start) / 1_000_000;
     }
 
+    /**
+     * Searches the translation of another tool's history, with the whole budget.
+     *
+     * @param parsed has the indexes of the history's operations
+     */
+    public RunSearch(History history, ParsedHistory parsed, Claim claim, Budget budget) {
+        this.history = history;
+        this.parsed = parsed;
+        this.claim = claim;
+        result = search(budget, false);
+        millis = 0;
+    }
+
     /** @throws io.minos.verifier.internal.history.Rejection if the verifier rejects the history, or what the search has found */
     public static RunSearch of(History history, Budget budget) {
         Kept kept = history.derived(Kept.class, Kept::new);

@@ -188,6 +188,6 @@ public final class HistoryFile {
         report.remarks().forEach(all::remark);
         report.steps().forEach(step -> all.accept(new Pairs.Line(step.line(), -1, step.process(), step.type(), step.f(),
                 null, step.value(), step.error(), step.nanos(), null, false)));
-        return all.recording(Format.JSON).withWatches(report.watches());
+        return all.recording(Format.JSON);
     }
 }

@@ -32,10 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param remarks what whoever reads the verdict should know of the file, one line each
  * @param nodes of the cluster; empty: the history does not name them
  * @param nemesis what the nemesis did, in order
- * @param watches the watches of a report of etcd's robustness tests, as it has them
  */
-public record Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes, List<NemesisEvent> nemesis,
-        List<Datum> watches) {
+public record Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes, List<NemesisEvent> nemesis) {
     /** Whether values are pairs of a key and a value, as of Jepsen's independent keys. */
     public enum Keys {
         /** If every value can be such a pair. */
@@ -58,12 +56,6 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         remarks = List.copyOf(remarks);
         nodes = List.copyOf(nodes);
         nemesis = List.copyOf(nemesis);
-        watches = List.copyOf(watches);
-    }
-
-    public Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes,
-            List<NemesisEvent> nemesis) {
-        this(file, format, operations, remarks, nodes, nemesis, List.of());
     }
 
     public Recording(String file, Format format, List<Recorded> operations, List<String> remarks, List<String> nodes) {
@@ -86,18 +78,14 @@ public record Recording(String file, Format format, List<Recorded> operations, L
 
     /** The same with other operations. */
     public Recording with(List<Recorded> others) {
-        return new Recording(file, format, others, remarks, nodes, nemesis, watches);
+        return new Recording(file, format, others, remarks, nodes, nemesis);
     }
 
     /** The same with one more remark. */
     public Recording withRemark(String remark) {
         List<String> more = new ArrayList<>(remarks);
         more.add(remark);
-        return new Recording(file, format, operations, more, nodes, nemesis, watches);
-    }
-
-    Recording withWatches(List<Datum> others) {
-        return new Recording(file, format, operations, remarks, nodes, nemesis, others);
+        return new Recording(file, format, operations, more, nodes, nemesis);
     }
 
     /** The same with each {@code final-read} as a {@code read} that is marked as final. */

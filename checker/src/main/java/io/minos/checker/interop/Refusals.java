@@ -41,7 +41,7 @@ public final class Refusals {
         return operation.failed() && of(Set.of(operation.f())).includes(operation);
     }
 
-    boolean includes(Recorded failed) {
+    public boolean includes(Recorded failed) {
         if (!fs.contains(failed.f())) return false;
         String error = error(failed);
         if (error.isEmpty() || COMPARE_FAILED.matcher(error).matches()) return true;

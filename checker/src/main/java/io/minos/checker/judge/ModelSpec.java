@@ -3,7 +3,6 @@ package io.minos.checker.judge;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.etcd.watch.ReportedWatchCheck;
 import io.minos.checker.internal.response.RecordedCheck;
 import io.minos.checker.internal.weak.SequentialRegisters;
 import io.minos.checker.internal.workload.ledger.RecordedLedgerCheck;
@@ -69,7 +68,7 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** Returns whether an engine searches for a linearization. */
     public boolean isSearched() {
-        return !hasConsistencyModels() && !decidesBy(ModelDefinition.Method.INVARIANT);
+        return !hasConsistencyModels() && !decidesBy(ModelDefinition.Method.INVARIANT) && !decidesBy(ModelDefinition.Method.CERTIFICATE);
     }
 
     /** Returns whether the model is a counter or a bank, whose reads are sums. */
@@ -80,7 +79,7 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     /** Returns why the model cannot be checked at {@link #consistency}; empty if it can. */
     public Optional<String> whyNotAtLevel() {
         if (hasConsistencyModels() || isSequentialRegister()
-                || (isSearched() && consistency.equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE)))) {
+                || (!decidesBy(ModelDefinition.Method.INVARIANT) && consistency.equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE)))) {
             return Optional.empty();
         }
         if (hasSums()) {
@@ -148,17 +147,14 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
         ModelDefinition definition = CheckRegistry.model(model).orElseThrow(() -> new IllegalArgumentException(
                 "there is no model " + model + "; there are " + String.join(", ", names())));
         var settings = new ModelDefinition.Settings(consistency, terms, refusals(prepared), engine, second, crew);
-        Check check;
         try {
-            check = new RecordedCheck(prepared, model.equals("set"),
+            return new RecordedCheck(prepared, model.equals("set"),
                     recording -> atLevel(definition.factory().apply(recording, settings), recording));
         } catch (HarnessFailure e) {
             if (e.getCause() == null) throw e;
             throw new HarnessFailure(e.getMessage() + " The model " + model + " reads: "
                     + String.join("; ", definition.operations()) + ".", e);
         }
-        return prepared.watches().isEmpty() ? check
-                : new ReportedWatchCheck(check, prepared.operations(), prepared.watches());
     }
 
     private Check atLevel(Check check, Recording recording) {

@@ -137,6 +137,7 @@ public final class CheckRegistry {
     private static final List<ModelDefinition> MODELS = Stream.of(
             Models.all().stream().map(ModelDefinition::searching),
             Stream.of(
+                    ModelDefinition.ofCertificate(),
                     ModelDefinition.ofTransactions("list-append", "lists", Transactions.Kind.LISTS,
                             "txn [[append key element] [r key elements] …]"),
                     ModelDefinition.ofTransactions("rw-register", "registers", Transactions.Kind.REGISTERS,

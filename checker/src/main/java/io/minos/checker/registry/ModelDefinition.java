@@ -2,6 +2,8 @@ package io.minos.checker.registry;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.check.told.NamedCheck;
+import io.minos.checker.internal.etcd.imported.EtcdModelCheck;
+import io.minos.checker.internal.etcd.report.EtcdReport;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.interop.Transactions;
@@ -28,6 +30,8 @@ public record ModelDefinition(String name, String description, List<String> oper
     public enum Method {
         /** An engine searches for a linearization. */
         SEARCH,
+        /** The search of runs looks for a certificate. */
+        CERTIFICATE,
         /** The dependencies between transactions are held against consistency models. */
         DEPENDENCIES,
         /** An invariant is checked. */
@@ -50,6 +54,11 @@ public record ModelDefinition(String name, String description, List<String> oper
         return new ModelDefinition(model.name(), model.description(), model.words(), Method.SEARCH,
                 (recording, settings) -> new ModelCheck<>(model, recording.spans(model, settings.refusals()),
                         settings.engine(), settings.second(), settings.crew()));
+    }
+
+    static ModelDefinition ofCertificate() {
+        return new ModelDefinition(EtcdReport.MODEL, EtcdModelCheck.DESCRIPTION, EtcdModelCheck.OPERATIONS, Method.CERTIFICATE,
+                (recording, settings) -> new EtcdModelCheck(recording, settings.refusals()));
     }
 
     static ModelDefinition ofTransactions(String name, String objects, Transactions.Kind kind, String operation) {

@@ -87,20 +87,6 @@ class ModelsTest {
         "reentrant-fenced-mutex; no;  0 acquire -> 5 | 0 acquire -> 6",
         "reentrant-fenced-mutex; no;  0 acquire -> 5 | 0 release | 0 acquire -> 5",
         "reentrant-fenced-mutex; yes; 0 acquire -> nil | 0 acquire -> 6 | 0 acquire -> 6",
-        "etcd; yes; 0 put {key a, value 1} -> {header {revision 2}} | 1 range {key a} -> {header {revision 2}, kvs [{key a, value 1, create_revision 2, mod_revision 2, version 1}], count 1}",
-        "etcd; no;  0 put {key a, value 1} -> {header {revision 2}} | 1 range {key a} -> {header {revision 2}, count 0}",
-        "etcd; yes; 0 put {key a, value 1} -> {} | 1 range {key a} -> {kvs [{key a, value 1, version 1}], count 1}",
-        "etcd; no;  0 put {key a, value 1} -> {header {revision 2}} | 1 put {key b, value 1} -> {header {revision 2}}",
-        "etcd; yes; 0? put {key a, value 1} | 1 put {key b, value 1} -> {header {revision 3}}",
-        "etcd; no;  0? put {key a, value 1} | 1 put {key b, value 1} -> {header {revision 4}}",
-        "etcd; yes; (0 put {key a, value 1} | 1 put {key a, value 2, prev_kv true} -> {prev_kv {key a, value 1, version 1}} | 0 -> {}",
-        "etcd; no;  0 lease-grant {ID 7, TTL 60} -> {ID 7, TTL 60} | 0 put {key a, value 1, lease 7} -> {} | 1 lease-revoke {ID 7} -> {} | 1 range {key a, count_only true} -> {count 1}",
-        "etcd; yes; 0 lease-grant {ID 0, TTL 60} -> {ID 7, TTL 60} | 1! lease-grant {ID 7, TTL 60} -> 'etcdserver: lease already exists' | 0! put {key a, lease 8} -> 'etcdserver: requested lease not found'",
-        "etcd; yes; 0 put {key a, value 1} -> {} | 0? compact {revision 2} | 1 range {key a, revision 1, count_only true} -> {count 0} | 1! range {key a, revision 1} -> 'etcdserver: mvcc: required revision has been compacted'",
-        "etcd; no;  0 put {key a, value 1} -> {} | 0? compact {revision 2} | 1! range {key a, revision 1} -> 'etcdserver: mvcc: required revision has been compacted' | 1 range {key a, revision 1, count_only true} -> {count 0}",
-        "etcd; yes; 0 txn {compare [{key a, target VERSION, version 0}], success [{request_put {key a, value 1}}, {request_txn {failure [{request_range {key a}}]}}]} -> {header {revision 2}, succeeded true, responses [{response_put {header {revision 2}}} {response_txn {succeeded true}}]}",
-        "etcd; no;  0 put {key a, value 1} -> {} | 1 txn {compare [{key a, target VALUE, result NOT_EQUAL, value 1}], success [{request_delete_range {key a}}]} -> {succeeded true, responses [{response_delete_range {deleted 1}}]}",
-        "etcd; yes; 0 put {key a, value 1} -> {} | 0? txn {success [{request_delete_range {key a, range_end b}}]} | 1 put {key a, ignore_value true} -> {} | 1! put {key a, ignore_value true} -> 'etcdserver: key not found'",
     })
     void examples(String model, String verdict, String history) {
         assertThat(linearizable(Models.named(model), history)).isEqualTo(verdict.equals("yes"));
@@ -125,11 +111,6 @@ class ModelsTest {
         "set; 0 contains 1 -> maybe; maybe is neither true nor false",
         "set; 0! read; read that was refused is not an operation of this model",
         "fenced-mutex; 0 acquire -> -2; a fence is above 0, not -2",
-        "etcd; 0 put 1; 1 is not a map",
-        "etcd; 0 write {key a}; write is not an operation of this model",
-        "etcd; 0! put {key a} -> 'out of luck'; \"out of luck\" is not an error of this model",
-        "etcd; 0 range {key a, sort_order UP} -> {}; sort_order is not known to etcd: UP",
-        "etcd; 0 txn {success [{request_put {key a}}]} -> {succeeded true}; 1 operations have 0 responses",
     })
     void what_a_model_does_not_know_is_refused_in_one_line(String model, String history, String message) {
         assertThatThrownBy(() -> SpanNotation.spans(Models.named(model), history)).isInstanceOf(IllegalArgumentException.class).hasMessage(message);

@@ -16,10 +16,6 @@ public record KeyValue(String key, String value, long create, long mod, long ver
         return new KeyValue(key, "", create, mod, version, withLease ? lease : 0);
     }
 
-    KeyValue withoutRevisions() {
-        return new KeyValue(key, value, 0, 0, version, lease);
-    }
-
     @Override
     public String toString() {
         return key + "=" + value + (mod == 0 ? "" : (create == 0 ? " (" : " (create " + create + ", ") + "mod " + mod + ", version " + version + (lease == 0 ? ")" : ", lease " + lease + ")"));

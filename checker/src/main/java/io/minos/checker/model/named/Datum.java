@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A value as a history of others says it, in EDN or JSON. Its text is that of EDN. */
@@ -83,7 +82,9 @@ public sealed interface Datum {
 
         @Override
         public String toString() {
-            return fields.entrySet().stream().map(field -> field.getKey() + " " + field.getValue()).collect(Collectors.joining(", ", "{", "}"));
+            StringBuilder text = new StringBuilder("{");
+            fields.forEach((name, value) -> text.append(text.length() == 1 ? "" : ", ").append(name).append(' ').append(value));
+            return text.append('}').toString();
         }
     }
 

@@ -381,7 +381,7 @@ class CheckCommandTest {
                 Arguments.of("FILE --model towel", "there is no model towel; there are register,"),
                 Arguments.of("--model register", "which history? give one FILE or more"),
                 Arguments.of("FILE --model register --engine steam", "--engine cannot be \"steam\"; allowed are auto, wgl, justintime, zones, knossos, knossos-linear"),
-                Arguments.of("FILE --model list-append --engine wgl", "--engine and --cross-check are for objects; list-append is checked by its dependency graph"),
+                Arguments.of("FILE --model list-append --engine wgl", "--engine and --cross-check do not apply to list-append, which has a search of its own; leave them out"),
                 Arguments.of("FILE --model register --format xml", "There is no format xml; there are edn, json, jepsen-log, minos."),
                 Arguments.of("FILE --to xml", "--to cannot be \"xml\"; allowed are edn and json"),
                 Arguments.of("FILE FILE --to edn", "--to writes one history: give one FILE"),

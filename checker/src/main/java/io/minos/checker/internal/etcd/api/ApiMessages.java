@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * Reads etcd's messages from JSON that has the field names of {@code rpc.proto} and bytes as {@link ByteText}. A field
  * that is absent has its default. Every method throws {@link IllegalArgumentException} for a value of the wrong type.
  */
-final class ApiMessages {
+public final class ApiMessages {
     /** The fields of RequestOp and ResponseOp without their first word, and the RPC whose message each holds. */
     private static final List<Map.Entry<String, String>> KINDS = List.of(Map.entry("range", "Range"),
             Map.entry("put", "Put"), Map.entry("delete_range", "DeleteRange"), Map.entry("txn", "Txn"));
@@ -26,7 +26,7 @@ final class ApiMessages {
     private ApiMessages() {}
 
     /** @param rpc the name of a method of the services KV and Lease, such as {@code DeleteRange} */
-    static Request request(String rpc, JsonNode json) {
+    public static Request request(String rpc, JsonNode json) {
         return switch (rpc) {
             case "Range" -> range(json);
             case "Put" -> new Request.Put(bytes(json, "key"), bytes(json, "value"), number(json, "lease"),

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 public final class EtcdReport {
     /** The name of the model by which a report is judged. */
     public static final String MODEL = "etcd";
+    /** The operation that stands for one response of a watch. */
+    public static final String WATCH_RESPONSE = "watch-events";
     public static final String OPERATIONS = "operations.json";
     private static final Pattern BEGINNING = Pattern.compile("[\\s\\[]*\\{\\s*\"(ClientI[dD]|Input)\"\\s*:");
 
@@ -31,11 +33,8 @@ public final class EtcdReport {
      */
     public record Step(long line, String process, String type, String f, Datum value, Datum error, long nanos) {}
 
-    /**
-     * @param place the report's directory, or the one file that was read
-     * @param watches each as {@link ReportedWatch#of} reads it
-     */
-    public record Content(Path place, List<Step> steps, List<Datum> watches, List<String> remarks) {}
+    /** @param place the report's directory, or the one file that was read */
+    public record Content(Path place, List<Step> steps, List<String> remarks) {}
 
     /** Reads the JSON objects of a file. */
     public interface JsonSource {
@@ -47,13 +46,12 @@ public final class EtcdReport {
         List<String> read(Path file, ObjLongConsumer<Datum> objects);
     }
 
-    private record Timed(Step step, Datum request) {}
-
-    private final List<Timed> events = new ArrayList<>();
-    private final List<Datum> watches = new ArrayList<>();
+    private final List<Step> events = new ArrayList<>();
     private final Map<String, Long> lastReturn = new HashMap<>();
     private final Map<String, Integer> indeterminate = new HashMap<>();
-    private final RevisionCandidates candidates = new RevisionCandidates();
+    private int watches;
+    private long endNanos;
+    private boolean marksCreations;
 
     private EtcdReport() {}
 
@@ -95,14 +93,13 @@ public final class EtcdReport {
             source.read(each, report::add).forEach(remark -> remarks.add(inReport ? each + ": " + remark : remark));
         }
         List<Path> watches = inReport ? ofClients(client.getParent(), "watch.json") : List.of();
-        watches.forEach(each -> source.read(each, (watch, line) -> report.addWatch(each, watch)));
-        report.events.sort(Comparator.comparing(Timed::step,
-                Comparator.comparingLong(Step::nanos).thenComparing(step -> !step.type().equals("invoke"))));
+        watches.forEach(each -> source.read(each, (watch, line) -> report.marksCreations |= ReportedWatch.marksCreations(watch)));
+        watches.forEach(each -> source.read(each, (watch, line) -> report.addWatch(each, watch, line)));
+        report.events.sort(Comparator.comparingLong(Step::nanos).thenComparing(step -> !step.type().equals("invoke")));
         if (files.size() > 1) {
             remarks.add("the operations of all " + files.size() + " clients of the report are checked together");
         }
-        return new Content(directory, report.events.stream().map(report::withCandidates).toList(), report.watches,
-                remarks);
+        return new Content(directory, report.events, remarks);
     }
 
     private void add(Datum operation, long line) {
@@ -124,35 +121,28 @@ public final class EtcdReport {
             returned = Math.max(call, returned);
             lastReturn.put(process, returned);
             if (converted.type().equals("info")) indeterminate.put(client, retired + 1);
-            candidates.add(converted);
-            Datum request = converted.request();
-            events.add(new Timed(new Step(line, process, "invoke", converted.f(), request, Datum.NIL, call), request));
-            events.add(new Timed(new Step(line, process, converted.type(), converted.f(), converted.response(),
-                    converted.error(), returned), request));
+            endNanos = Math.max(endNanos, returned);
+            events.add(new Step(line, process, "invoke", converted.f(), converted.request(), Datum.NIL, call));
+            events.add(new Step(line, process, converted.type(), converted.f(), converted.response(), converted.error(), returned));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("this is not an operation of an etcd report: " + e.getMessage(), e);
         }
     }
 
-    private void addWatch(Path file, Datum watch) {
+    /** A response without a time counts as received at the end. Each has a process of its own, so that they may be simultaneous. */
+    private void addWatch(Path file, Datum watch, long line) {
         try {
-            Map<String, Datum> fields = new HashMap<>(watch.fieldsOrNone());
-            fields.put(ReportedWatch.CLIENT, Datum.of(String.valueOf(file.getParent().getFileName())));
-            Datum named = new Datum.Fields(fields);
-            ReportedWatch.of(named).events().forEach(
-                    event -> candidates.addChange(event.revision(), event.update().key(), event.update().value()));
-            watches.add(named);
+            String name = ++watches + " of " + file.getParent().getFileName();
+            ReportedWatch reported = ReportedWatch.of(name, watch, marksCreations);
+            long nanos = 0;
+            for (ReportedWatch.Response response : reported.responses()) {
+                nanos = Math.max(nanos, response.nanos() == 0 ? endNanos : response.nanos());
+                String process = "watch." + events.size();
+                events.add(new Step(line, process, "invoke", WATCH_RESPONSE, reported.request(), Datum.NIL, nanos));
+                events.add(new Step(line, process, "ok", WATCH_RESPONSE, response.value(), Datum.NIL, nanos));
+            }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("this is not a watch of an etcd report: " + e.getMessage(), e);
         }
-    }
-
-    /** The completion of an indeterminate transaction lists the revisions that it can have made. */
-    private Step withCandidates(Timed event) {
-        Step line = event.step();
-        if (!line.type().equals("info") || !line.f().equals("txn")) return line;
-        List<Datum> revisions = candidates.of(event.request()).stream().map(each -> Datum.of("" + each)).toList();
-        return new Step(line.line(), line.process(), line.type(), line.f(),
-                EtcdReportOperation.map("revisions", new Datum.Items(revisions)), line.error(), line.nanos());
     }
 }

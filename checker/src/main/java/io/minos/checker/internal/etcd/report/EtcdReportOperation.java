@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * An operation of an {@link EtcdReport} (tests/robustness/model/types.go) in the vocabulary of the model {@code etcd}.
- * Its response is {@code partial}: a report leaves out create revisions, the leases of keys, TTLs and {@code more}.
+ * A report leaves out create revisions, the leases of keys and TTLs.
  *
  * @param type ok, fail or info
  */
@@ -39,7 +39,7 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
             return new EtcdReportOperation(f, request, kind.equals("range") ? "fail"
                     : "info", Datum.NIL, output.field("Error"));
         }
-        Map<String, Datum> response = new TreeMap<>(Map.of("partial", TRUE));
+        Map<String, Datum> response = new TreeMap<>();
         if (isSet(output.field("ClientError"))) {
             response.put("error", Datum.of("etcdserver: " + output.field("ClientError").someText()
                     .replace("etcdserver: ", "")));
@@ -48,7 +48,7 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
             if (output.field("Revision").number(0) > 0) {
                 response.put("header", map("revision", output.field("Revision")));
             }
-            if (kind.equals("range")) response.putAll(kvs(output.field("Range")).fieldsOrNone());
+            if (kind.equals("range")) response.putAll(kvs(input.field("Range"), output.field("Range")).fieldsOrNone());
             if (kind.equals("txn")) response.putAll(results(input.field("Txn"), output.field("Txn")).fieldsOrNone());
             if (kind.equals("leaseGrant")) response.put("ID", request.field("ID"));
         }
@@ -95,7 +95,7 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
             String type = responses.size() < operations.size()
                     ? operations.get(responses.size()).field("Type").someText() : "";
             responses.add(switch (type) {
-                case "range-operation" -> map("response_range", kvs(result));
+                case "range-operation" -> map("response_range", kvs(operations.get(responses.size()).field("Range"), result));
                 case "delete-operation" -> map("response_delete_range", map("deleted", result.field("Deleted")));
                 default -> map("response_put", map());
             });
@@ -103,9 +103,12 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
         return map("succeeded", failure ? Datum.NIL : TRUE, "responses", new Datum.Items(responses));
     }
 
-    private static Datum kvs(Datum range) {
+    /** A report does not record {@code more}, which follows from the count. */
+    private static Datum kvs(Datum request, Datum range) {
         if (range.equals(Datum.NIL)) return map();
-        return map("count", range.field("Count"), "kvs", each(range.field("KVs"), kv -> map("key", kv.field("Key"),
+        long limit = request.field("Limit").number(0);
+        Datum more = limit > 0 && range.field("Count").number(0) > limit ? TRUE : Datum.NIL;
+        return map("count", range.field("Count"), "more", more, "kvs", each(range.field("KVs"), kv -> map("key", kv.field("Key"),
                 "value", value(kv), "mod_revision", kv.field("ModRevision"), "version", kv.field("Version"))));
     }
 
@@ -123,7 +126,7 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
         return Datum.of("hash:" + Integer.toUnsignedString(hash));
     }
 
-    private static boolean isSet(Datum value) {
+    static boolean isSet(Datum value) {
         return !value.equals(Datum.NIL) && !Set.of("", "0", "false").contains(value.toString());
     }
 
@@ -139,7 +142,7 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
         for (int i = 0; i < namesAndValues.length; i += 2) {
             String name = (String) namesAndValues[i];
             Datum value = (Datum) namesAndValues[i + 1];
-            boolean isText = name.equals("key") || name.equals("value") || name.equals("range_end")
+            boolean isText = name.equals("key") || name.equals("value") || name.equals("prefix") || name.equals("range_end")
                     && !value.toString().isEmpty();
             if (value instanceof Datum.Scalar ? isText || isSet(value) : !value.equals(Datum.NIL)) {
                 fields.put(name, value);

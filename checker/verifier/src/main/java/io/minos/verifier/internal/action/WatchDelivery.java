@@ -5,10 +5,12 @@ import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.KeyEntry;
 import io.minos.verifier.internal.store.KeySpan;
 import io.minos.verifier.internal.store.KeyVersion;
+import io.minos.verifier.internal.store.Mismatch.Field;
 import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.StoreContract;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +34,11 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     public record Watch(long opened, long openedNanos, KeySpan keys, long first, long established, boolean noPut,
             boolean noDelete) {}
 
-    /** @param entry of a deletion, only the key and the revision count */
-    public record Event(boolean isDeletion, KeyEntry entry, @Nullable KeyEntry previous) {
+    /**
+     * @param entry of a deletion, only the key and the revision count
+     * @param creates whether the event claims to create its key; null if only its entry says that
+     */
+    public record Event(boolean isDeletion, KeyEntry entry, @Nullable KeyEntry previous, @Nullable Boolean creates) {
         @Override
         public String toString() {
             return isDeletion ? "a deletion of " + entry.key() : "a put of " + entry + " into " + entry.key();
@@ -76,20 +81,27 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
         int next = cursor != null ? cursor.next : SequentialStore.countWhile(log, one -> one.revision() < watch.first);
         long last = cursor != null ? cursor.lastRevision : 0;
         for (Event event : watched) {
+            Field gap = last == 0 ? Field.FIRST_EVENT : Field.NEXT_EVENT;
             last = event.entry.mod();
             execution.require(last <= revision, Cell.REVISION,
                     () -> "it delivers " + event + " beyond its own revision");
             next = skipUnwanted(execution, log, next, last);
             KeyVersion due = next < log.size() ? log.get(next++) : null;
-            execution.require(due != null && wants(execution, due) && matches(execution, event, due),
-                    new Cell.OfKey(due != null && due.revision() < last ? due.key() : event.entry.key()),
+            boolean isWanted = due != null && wants(execution, due);
+            if (isWanted && isSameChange(execution, event, due)) {
+                requirePrevious(execution, event, due);
+                continue;
+            }
+            boolean isPassed = isWanted && due.revision() < last;
+            Field field = isPassed ? gap : !isWanted || due.key().equals(event.entry.key()) ? Field.OTHER
+                    : watched.stream().anyMatch(other -> isSameChange(execution, other, due)) ? Field.EVENT_ORDER : gap;
+            execution.require(false, new Cell.OfKey(isPassed ? due.key() : event.entry.key()), field,
                     () -> "it delivers " + event + ", but the next change is " + (due == null ? "yet to come" : due));
-            if (due != null) requirePrevious(execution, event, due);
         }
         long complete = ending == Ending.AFTER_HEADER ? revision : ending == Ending.AFTER_LAST_EVENT ? last : 0;
         next = skipUnwanted(execution, log, next, complete);
         KeyVersion missed = next < log.size() && log.get(next).revision() <= complete ? log.get(next) : null;
-        if (missed != null) execution.require(false, new Cell.OfKey(missed.key()), () -> "it passes over " + missed);
+        if (missed != null) execution.require(false, new Cell.OfKey(missed.key()), Field.NEXT_EVENT, () -> "it passes over " + missed);
         if (compactRevision != 0) requireCompaction(execution, Math.max(watch.first, last + 1));
         execution.memory().remember(watch.opened, new Cursor(next, last));
     }
@@ -109,16 +121,30 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     }
 
     private static boolean matches(Execution execution, Event event, KeyVersion change) {
+        return isSameChange(execution, event, change) && hasRightPrevious(execution, event, change);
+    }
+
+    private static boolean isSameChange(Execution execution, Event event, KeyVersion change) {
         StoreContract contract = execution.contract();
-        boolean sameChange = !event.isDeletion ? contract.agrees(event.entry, change.entry()) : change.entry() == null
+        return !event.isDeletion ? contract.agrees(event.entry, change.entry()) : change.entry() == null
                 && event.entry.key().equals(change.key()) && contract.agrees(event.entry.mod(), change.revision());
-        return sameChange && (event.previous == null || contract.agrees(event.previous, change.previous())
-                || contract.isLosable().test(change.key()));
+    }
+
+    private static boolean hasRightPrevious(Execution execution, Event event, KeyVersion change) {
+        StoreContract contract = execution.contract();
+        return event.previous == null || contract.agrees(event.previous, change.previous()) || contract.isLosable().test(change.key());
     }
 
     /** etcd reads the previous value when it sends the event, so a compaction may have removed that value. */
     private void requirePrevious(Execution execution, Event event, KeyVersion change) {
-        execution.require(event.previous == null || previous != Previous.FORBIDDEN, new Cell.OfKey(change.key()),
+        var key = new Cell.OfKey(change.key());
+        String before = ", but the key was ";
+        execution.require(hasRightPrevious(execution, event, change), key, Field.PREVIOUS, () -> "it delivers " + event
+                + " with the previous value " + event.previous + before + Objects.toString(change.previous(), "absent"));
+        execution.require(event.creates == null || event.creates == (change.previous() == null), key, Field.CREATE,
+                () -> "it delivers " + event + (change.previous() == null ? " not as" : " as") + " the creation of its key"
+                + before + Objects.toString(change.previous(), "absent"));
+        execution.require(event.previous == null || previous != Previous.FORBIDDEN, key,
                 () -> "it delivers " + event + " with a previous value, which the watch did not ask for");
         boolean isDue = previous == Previous.REQUIRED && change.previous() != null
                 && !execution.contract().othersCompact();

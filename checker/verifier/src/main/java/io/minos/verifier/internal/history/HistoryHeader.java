@@ -74,6 +74,11 @@ public record HistoryHeader(JsonNode run) {
         return texts(run.path("notJudged")).contains("revision") && !asksFor("revision");
     }
 
+    /** Returns whether the store is declared to have revisions, even if no response shows one. */
+    boolean hasRevisions() {
+        return run.path("hasRevisions").asBoolean();
+    }
+
     /** Returns whether Minos has recorded the history, through its own client or through an adapter. */
     public boolean namesStore() {
         return run.has("target");

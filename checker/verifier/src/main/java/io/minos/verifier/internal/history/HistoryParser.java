@@ -64,23 +64,23 @@ public final class HistoryParser {
     /** The requests of this last phase are known to corrupt the store, and are judged by themselves. */
     private boolean isHeldBack;
 
-    private HistoryParser() {}
-
     /** @throws Rejection if a line is malformed, or the lines are out of order */
     public static ParsedHistory parse(Iterator<JsonNode> lines) {
         var parser = new HistoryParser();
-        while (lines.hasNext()) {
-            JsonNode line = lines.next();
-            try {
-                parser.read(line);
-            } catch (Rejection e) {
-                throw new Rejection("line " + parser.lines + " of the history is malformed: " + e.getMessage());
-            }
-        }
+        lines.forEachRemaining(parser::add);
         return parser.finish();
     }
 
-    private ParsedHistory finish() {
+    /** @throws Rejection if the line is malformed, or does not follow the last one */
+    public void add(JsonNode line) {
+        try {
+            read(line);
+        } catch (Rejection e) {
+            throw new Rejection("line " + lines + " of the history is malformed: " + e.getMessage());
+        }
+    }
+
+    public ParsedHistory finish() {
         invocations.values().forEach(invocation -> add(new Exchange(invocation, MissingNode.getInstance())));
         operations.sort(Comparator.comparingLong(RecordedOperation::id));
         return new ParsedHistory(header, Long.toHexString(fingerprint), lines, operations,

@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 public record ParsedHistory(HistoryHeader header, String fingerprint, long lines, List<RecordedOperation> operations,
         List<Disturbance> disturbances, Map<String, Long> responses) {
     /**
-     * Returns whether the store has revisions. It has unless the first line denies that, or writes were acknowledged
-     * and none has one. A single response without a revision merely says nothing about revisions.
+     * Returns whether the store has revisions. Unless the first line says so or denies it, the store has none only if
+     * writes were acknowledged and none has one. A single response without a revision says nothing about revisions.
      */
     public boolean hasRevisions() {
         Predicate<RecordedOperation> puts = one -> one.outcome() == RecordedOperation.Outcome.ANSWERED
                 && one.refusal() == null && !one.hasFailedCondition()
                 && one.instruction().contains(KeyInstructions.Put.class::isInstance);
         Predicate<RecordedOperation> hasOne = one -> one.revision() != 0;
-        return !header.lacksRevisions() && (operations.stream().anyMatch(hasOne.and(puts))
+        return !header.lacksRevisions() && (header.hasRevisions() || operations.stream().anyMatch(hasOne.and(puts))
                 || (operations.stream().noneMatch(puts) && operations.stream().anyMatch(hasOne)));
     }
 }

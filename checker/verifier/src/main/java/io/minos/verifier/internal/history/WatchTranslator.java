@@ -79,7 +79,7 @@ final class WatchTranslator {
         KeyEntry previous = fields.entryOrNull(event.path("prev"));
         return new WatchDelivery.Event(event.path("type").asText().equals("delete"),
                 inBytes(fields.entry(event.path("kv"))),
-                previous == null ? null : inBytes(previous));
+                previous == null ? null : inBytes(previous), Fields.flag(event, "creates"));
     }
 
     private KeyEntry inBytes(KeyEntry entry) {

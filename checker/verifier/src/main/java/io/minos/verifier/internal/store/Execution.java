@@ -192,7 +192,11 @@ public final class Execution {
 
     /** Compares a claim of the response with the state. @throws Mismatch if the claim is wrong, and not waived */
     public void require(boolean holds, Cell cell, Supplier<String> reason) {
-        if (!holds && !isWaived.test(cell)) throw new Mismatch(cell, reason);
+        require(holds, cell, Mismatch.Field.OTHER, reason);
+    }
+
+    public void require(boolean holds, Cell cell, Mismatch.Field field, Supplier<String> reason) {
+        if (!holds && !isWaived.test(cell)) throw new Mismatch(cell, field, reason);
     }
 
     /** Requires that a response shows a key as the store holds it. Null stands for a key that is absent. */

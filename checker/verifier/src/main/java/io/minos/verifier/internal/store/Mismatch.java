@@ -11,6 +11,14 @@ public final class Mismatch extends RuntimeException {
         /** No write is left that could bring the store to the revision in the header. */
         GAP,
         PRESENCE, VALUE, MOD, CREATE, VERSION, LEASE,
+        /** A watch has left out the first change that it had to deliver. */
+        FIRST_EVENT,
+        /** A watch has left out a later change. */
+        NEXT_EVENT,
+        /** A watch delivers the changes of one revision in another order than they were made. */
+        EVENT_ORDER,
+        /** The previous value of a watch's event. */
+        PREVIOUS,
         OTHER
     }
 

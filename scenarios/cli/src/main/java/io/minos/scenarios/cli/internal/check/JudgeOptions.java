@@ -113,7 +113,7 @@ final class JudgeOptions {
     /** Transactions have an analysis of their own. */
     void refuseEngines(String model) {
         if (namesEngine()) {
-            throw new ScenarioException("--engine and --cross-check are for objects; " + model + " is checked by its dependency graph");
+            throw new ScenarioException("--engine and --cross-check do not apply to " + model + ", which has a search of its own; leave them out");
         }
     }
 
