@@ -8,10 +8,12 @@ import io.minos.checker.internal.etcd.report.EtcdReport;
 import io.minos.checker.internal.events.RunEnd;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,6 +60,15 @@ public final class HistoryFile {
     public static Recording read(Path path, @Nullable Format given) {
         Path file = in(path);
         return opened(file, in -> read(file, given == null ? format(file, in) : given, in));
+    }
+
+    /** Reads the lines of another tool's history. */
+    public static Recording read(List<String> lines, Format format) {
+        try {
+            return read(Path.of("history"), format, new ByteArrayInputStream((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

@@ -4,16 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.interop.Pairs.Line;
-import io.minos.checker.linear.Span;
-import io.minos.checker.model.Cell;
-import io.minos.checker.model.Register;
 import io.minos.checker.model.named.Datum;
-import io.minos.checker.model.named.Models;
-import io.minos.checker.model.named.NamedModel;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +21,6 @@ import java.util.regex.Pattern;
  * EDN; what comes after it is the error.
  */
 public final class JepsenLog {
-    public static final Register MODEL = new Register("r");
-
-    @SuppressWarnings("unchecked")
-    private static final NamedModel<Cell, Register.Action> MODEL_NAMED = (NamedModel<Cell, Register.Action>) Models.named("cas-register");
     private static final Pattern EVENT = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?(\\d+)\\s+:(invoke|ok|fail|info)\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
     private static final Pattern NEMESIS = Pattern.compile("(?:.*\\bjepsen\\.(?:util|print)(?:\\s*[-:])?\\s+)?:nemesis\\s+:\\w+\\s+:([\\w./?!-]+)\\s*(.*)", Pattern.DOTALL);
     /** Begins as Jepsen's events do, with a process and a keyword or a type, or has Jepsen's logger and then a type. */
@@ -54,21 +44,6 @@ public final class JepsenLog {
     private static String withoutColours(String line) {
         String spaced = line.replace("&nbsp;", " "); // A page of HTML has these, and they would join a value.
         return spaced.indexOf('[') < 0 ? spaced : COLOUR.matcher(spaced).replaceAll("");
-    }
-
-    /**
-     * The spans of a run on one compare-and-set register, which a failed cas has looked at.
-     *
-     * @throws io.minos.checker.history.HarnessFailure one line, if a process completes what it never began
-     */
-    public static List<Span<Register.Action>> read(List<String> lines) {
-        try {
-            Pairs pairs = new Pairs("The log");
-            read(new BoundedText(new StringReader(String.join("\n", lines) + "\n"), pairs), pairs);
-            return pairs.recording(Format.JEPSEN_LOG).spans(MODEL_NAMED, Refusals.byDefault(Format.JEPSEN_LOG)).values().stream().flatMap(List::stream).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Whether a line of a file shows that it is such a log. */

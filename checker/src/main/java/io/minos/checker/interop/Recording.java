@@ -10,10 +10,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.RunEnd;
-import io.minos.checker.linear.Span;
 import io.minos.checker.model.named.Datum;
-import io.minos.checker.model.named.NamedModel;
-import io.minos.checker.model.named.Told;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -192,38 +189,6 @@ public record Recording(String file, Format format, List<Recorded> operations, L
     /** A message may quote a value of megabytes. */
     static String shortened(String message) {
         return message.length() <= MESSAGE_MAX ? message : message.substring(0, MESSAGE_MAX / 2) + " … " + message.substring(message.length() - MESSAGE_MAX / 2);
-    }
-
-    /**
-     * The spans of each object, by its name, as the model takes them; an object without a name is called as the model.
-     *
-     * @param refused the fs whose failure is an answer of the object; of others it says that nothing happened
-     * @throws HarnessFailure one line with the number of the line that is not in the model's vocabulary
-     */
-    public <S, A> Map<String, List<Span<A>>> spans(NamedModel<S, A> model, Set<String> refused) {
-        return spans(model, Refusals.of(refused));
-    }
-
-    /** The same, where {@code refused} says of each failed operation whether its failure is an answer of the object. */
-    public <S, A> Map<String, List<Span<A>>> spans(NamedModel<S, A> model, Refusals refused) {
-        Map<String, List<Span<A>>> spans = new TreeMap<>();
-        for (Recorded operation : operations) {
-            boolean fail = operation.outcome() == Event.Type.FAIL;
-            if (fail && !refused.includes(operation)) continue;
-            A action = action(operation, model);
-            String object = operation.key() == null ? model.name() : operation.key();
-            if (action != null) spans.computeIfAbsent(object, absent -> new ArrayList<>()).add(new Span<>(operation.index(), operation.invoked(), operation.returned(), action));
-        }
-        return spans;
-    }
-
-    private <A> @Nullable A action(Recorded operation, NamedModel<?, A> model) {
-        Told.Ending ending = operation.ok() ? Told.Ending.OK : operation.failed() ? Told.Ending.REFUSED : Told.Ending.UNKNOWN;
-        try {
-            return model.vocabulary().action(new Told(operation.process(), operation.f(), operation.argument(), operation.answered(), ending, Refusals.keyWasMissing(operation)));
-        } catch (IllegalArgumentException e) {
-            throw wrong(operation, e.getMessage() + " (" + model.name() + ")", e);
-        }
     }
 
     /** As a history of our own, for who tells of it: operations are what they say, in words, and are called as here. */

@@ -49,7 +49,7 @@ public final class Refusals {
     }
 
     /** Maelstrom's error 20 says more than that the compare failed. */
-    static boolean keyWasMissing(Recorded operation) {
+    public static boolean keyWasMissing(Recorded operation) {
         return operation.failed() && error(operation).matches("(?s)\\W*key-does-not-exist.*");
     }
 

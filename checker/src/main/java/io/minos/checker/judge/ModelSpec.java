@@ -159,7 +159,7 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     private Check atLevel(Check check, Recording recording) {
         if (isSequentialRegister()) {
-            return new SequentialRegisters(check, recording, recording.spans(Models.named(model), refusals(recording)));
+            return new SequentialRegisters(check, recording, Models.named(model).spans(recording, refusals(recording)));
         }
         return !hasSums() ? check : new RecordedLedgerCheck(check, recording, strongest().orElse(consistency.get(0)),
                 initial == null ? null : Recording.initialValue(initial), terms.overdrafts(),
@@ -180,6 +180,6 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     }
 
     private <S, A> List<Linearization> orders(NamedModel<S, A> named, Recording recording) {
-        return ObjectOrders.of(named, recording.spans(named, refusals(recording)));
+        return ObjectOrders.of(named, named.spans(recording, refusals(recording)));
     }
 }

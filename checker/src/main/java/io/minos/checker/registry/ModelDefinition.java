@@ -52,7 +52,7 @@ public record ModelDefinition(String name, String description, List<String> oper
 
     static <S, A> ModelDefinition searching(NamedModel<S, A> model) {
         return new ModelDefinition(model.name(), model.description(), model.words(), Method.SEARCH,
-                (recording, settings) -> new ModelCheck<>(model, recording.spans(model, settings.refusals()),
+                (recording, settings) -> new ModelCheck<>(model, model.spans(recording, settings.refusals()),
                         settings.engine(), settings.second(), settings.crew()));
     }
 

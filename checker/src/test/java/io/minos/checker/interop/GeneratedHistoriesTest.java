@@ -13,6 +13,7 @@ import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.named.PorcupineFiles;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,18 +33,18 @@ class GeneratedHistoriesTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void every_engine_gives_a_register_log_its_known_verdict(int seed, boolean valid) {
-        List<Span<Register.Action>> spans = JepsenLog.read(GeneratedHistories.registerLog(seed, valid));
-        List<Span<Register.Action>> reduced = Reductions.apply(spans, JepsenLog.MODEL);
+        List<Span<Register.Action>> spans = PorcupineFiles.registerLog(GeneratedHistories.registerLog(seed, valid));
+        List<Span<Register.Action>> reduced = Reductions.apply(spans, PorcupineFiles.REGISTER);
 
         assertThat(spans).hasSizeGreaterThan(50);
-        assertThat(new Wgl().check(spans, JepsenLog.MODEL, Budget.unlimited())).isInstanceOf(expected(valid));
+        assertThat(new Wgl().check(spans, PorcupineFiles.REGISTER, Budget.unlimited())).isInstanceOf(expected(valid));
         for (Engine engine : ENGINES) {
-            assertThat(engine.check(reduced, JepsenLog.MODEL, Budget.unlimited())).isInstanceOf(expected(valid));
+            assertThat(engine.check(reduced, PorcupineFiles.REGISTER, Budget.unlimited())).isInstanceOf(expected(valid));
         }
-        if (new Wgl().check(reduced, JepsenLog.MODEL, Budget.unlimited()) instanceof Finding.NotLinearizable not) {
-            var small = new Shrinker<>(new Wgl(), JepsenLog.MODEL, Budget.unlimited()).shrink(reduced, not);
+        if (new Wgl().check(reduced, PorcupineFiles.REGISTER, Budget.unlimited()) instanceof Finding.NotLinearizable not) {
+            var small = new Shrinker<>(new Wgl(), PorcupineFiles.REGISTER, Budget.unlimited()).shrink(reduced, not);
             assertThat(small.definite()).isBetween(1L, 16L);
-            assertThat(new Wgl().check(small.spans(), JepsenLog.MODEL, Budget.unlimited()))
+            assertThat(new Wgl().check(small.spans(), PorcupineFiles.REGISTER, Budget.unlimited()))
                     .isInstanceOf(expected(false));
         }
     }
@@ -51,7 +52,7 @@ class GeneratedHistoriesTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void every_engine_gives_a_kv_history_its_known_verdict(int seed, boolean valid) {
-        List<Span<AppendRegister.Action>> spans = EdnKv.read(GeneratedHistories.kvHistory(seed, valid)).get("k");
+        List<Span<AppendRegister.Action>> spans = PorcupineFiles.keyValues(GeneratedHistories.kvHistory(seed, valid)).get("k");
 
         for (Engine engine : ENGINES) {
             assertThat(engine.check(spans, new AppendRegister("k"), Budget.unlimited())).isInstanceOf(expected(valid));

@@ -64,7 +64,7 @@ class HistoryFileTest {
     }
 
     private static <S, A> boolean linearizable(NamedModel<S, A> model, Recording recording, Set<String> refused) {
-        Map<String, List<Span<A>>> spans = recording.spans(model, refused);
+        Map<String, List<Span<A>>> spans = model.spans(recording, Refusals.of(refused));
         return spans.entrySet().stream().allMatch(object -> new Wgl().check(object.getValue(), model.of(object.getKey(), object.getValue().stream().map(Span::action).toList()), Budget.unlimited()) instanceof Finding.Linearizable);
     }
 
@@ -263,7 +263,7 @@ class HistoryFileTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void what_is_wrong_is_one_line_with_its_number(String text, String message) {
-        assertThatThrownBy(() -> read(text).spans(Models.named("cas-register"), Set.of())).isInstanceOf(HarnessFailure.class).hasMessage(directory.resolve("history") + " " + message);
+        assertThatThrownBy(() -> Models.named("cas-register").spans(read(text), Refusals.of(Set.of()))).isInstanceOf(HarnessFailure.class).hasMessage(directory.resolve("history") + " " + message);
     }
 
     @Test

@@ -3,9 +3,7 @@ package io.minos.checker.knossos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.checker.interop.EdnKv;
 import io.minos.checker.interop.GeneratedHistories;
-import io.minos.checker.interop.JepsenLog;
 import io.minos.checker.knossos.Knossos.Algorithm;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
@@ -17,6 +15,7 @@ import io.minos.checker.model.Cell;
 import io.minos.checker.model.Model;
 import io.minos.checker.model.Register;
 import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.named.PorcupineFiles;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,15 +55,15 @@ class KnossosTest {
     @Test
     void generated_register_logs_get_their_known_verdicts() {
         for (int seed = 0; seed < 20; seed++) {
-            List<Span<Action>> spans = JepsenLog.read(GeneratedHistories.registerLog(seed, seed % 2 == 0));
-            assertThat(wgl.check(spans, JepsenLog.MODEL, seconds(120))).as("seed " + seed).isInstanceOf(seed % 2 == 0 ? Finding.Linearizable.class : Finding.NotLinearizable.class);
+            List<Span<Action>> spans = PorcupineFiles.registerLog(GeneratedHistories.registerLog(seed, seed % 2 == 0));
+            assertThat(wgl.check(spans, PorcupineFiles.REGISTER, seconds(120))).as("seed " + seed).isInstanceOf(seed % 2 == 0 ? Finding.Linearizable.class : Finding.NotLinearizable.class);
         }
     }
 
     @Test
     void generated_kv_histories_get_their_known_verdicts() {
         for (int seed = 0; seed < 6; seed++) {
-            List<Span<AppendRegister.Action>> spans = EdnKv.read(GeneratedHistories.kvHistory(seed, seed % 2 == 0)).get("k");
+            List<Span<AppendRegister.Action>> spans = PorcupineFiles.keyValues(GeneratedHistories.kvHistory(seed, seed % 2 == 0)).get("k");
             assertThat(wgl.check(spans, new AppendRegister("k"), seconds(120))).as("seed " + seed).isInstanceOf(seed % 2 == 0 ? Finding.Linearizable.class : Finding.NotLinearizable.class);
         }
     }

@@ -23,8 +23,6 @@ import java.util.stream.IntStream;
  * from the checks, and gets no pass. A shape that merely did not occur is named beside the verdict.
  */
 public final class ShapeEvidence {
-    /** The field of the run event with the shapes that the workloads draw. */
-    public static final String DRAWN = "shapes";
     /** The fact of the check that names those of which no write succeeded. */
     public static final String UNREACHED = "unreachedShapes";
 
@@ -41,7 +39,7 @@ public final class ShapeEvidence {
     private ShapeEvidence() {}
 
     static void check(History history, Ruling ruling) {
-        Shapes drawn = Shapes.of(history.run().path(DRAWN).valueStream().map(JsonNode::asText).toList());
+        Shapes drawn = Shapes.of(history.run().path(Shapes.DRAWN).valueStream().map(JsonNode::asText).toList());
         if (drawn.equals(Shapes.NONE)) return;
         List<Operation> writes = history.operations().stream().filter(ShapeEvidence::isWrite).toList();
         var found = new ShapesFound();

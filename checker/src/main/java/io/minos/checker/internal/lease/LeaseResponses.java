@@ -7,12 +7,12 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Leases.Lease;
 import io.minos.checker.internal.shape.Shape;
+import io.minos.checker.internal.shape.Shapes;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ public final class LeaseResponses {
     /** Once a response has shown that a lease has ended, no later request may succeed with it. */
     static void usesAfterEnd(History history, Ruling ruling) {
         // Other stores may take a second revocation for a success.
-        boolean declared = history.run().path(ShapeEvidence.DRAWN).valueStream()
+        boolean declared = history.run().path(Shapes.DRAWN).valueStream()
                 .anyMatch(word -> word.asText().equals(Shape.ENDED_LEASES.toString()));
         if (!declared || !Guarantees.of(history).hasLinearizableReads()) return;
         for (Operation use : history.operations(LeaseAction.class, LockAction.Try.class)) {

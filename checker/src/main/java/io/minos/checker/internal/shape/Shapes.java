@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * @param keyBytes the same for keys
  */
 public record Shapes(Set<Shape> kinds, int valueBytes, int keyBytes) {
+    /** The field of the run event with the shapes that the workloads draw. */
+    public static final String DRAWN = "shapes";
     public static final int BYTES_MIN = 32;
     public static final Shapes NONE = new Shapes(Set.of(), 0, 0);
     /** A history has each key in full, and a response may hold several values. */

@@ -1,8 +1,16 @@
 package io.minos.checker.model.named;
 
+import io.minos.checker.interop.Recorded;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.Refusals;
+import io.minos.checker.linear.Span;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.internal.ImpossibleResponse;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -28,5 +36,33 @@ public record NamedModel<S, A>(String name, String description, List<String> wor
 
     public Model<S, A> of(String object, Collection<A> actions) {
         return model.apply(object, actions);
+    }
+
+    /**
+     * Returns the spans of each object by its name. An object without a name is called as the model.
+     *
+     * @param refused says of each failed operation whether its failure is an answer of the object
+     * @throws io.minos.checker.history.HarnessFailure one line with the number of the line that is not in the model's vocabulary
+     */
+    public Map<String, List<Span<A>>> spans(Recording recording, Refusals refused) {
+        Map<String, List<Span<A>>> spans = new TreeMap<>();
+        recording.each(operation -> {
+            A action = operation.failed() && !refused.includes(operation) ? null : action(operation);
+            return action != null && spans.computeIfAbsent(operation.key() == null ? name : operation.key(), absent -> new ArrayList<>())
+                    .add(new Span<>(operation.index(), operation.invoked(), operation.returned(), action));
+        });
+        return spans;
+    }
+
+    private @Nullable A action(Recorded operation) {
+        Told.Ending ending = operation.ok() ? Told.Ending.OK : operation.failed() ? Told.Ending.REFUSED : Told.Ending.UNKNOWN;
+        try {
+            return vocabulary.action(new Told(operation.process(), operation.f(), operation.argument(), operation.answered(), ending,
+                    Refusals.keyWasMissing(operation)));
+        } catch (ImpossibleResponse e) {
+            throw new ImpossibleResponse(e.getMessage() + " (" + name + ")");
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + " (" + name + ")", e);
+        }
     }
 }

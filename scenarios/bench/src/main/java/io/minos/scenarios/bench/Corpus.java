@@ -1,9 +1,8 @@
 package io.minos.scenarios.bench;
 
-import io.minos.checker.interop.EdnKv;
-import io.minos.checker.interop.JepsenLog;
 import io.minos.checker.linear.Groups.Group;
 import io.minos.checker.model.AppendRegister;
+import io.minos.checker.model.named.PorcupineFiles;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -47,7 +46,7 @@ record Corpus(String name, List<HistoryText> histories, Map<String, Verdict> ver
         }
         var histories = new ArrayList<HistoryText>();
         for (Path file : files(directory, ".log")) {
-            histories.add(new HistoryText(file.getFileName().toString(), "register", List.of(new Group<>(JepsenLog.read(Files.readAllLines(file)), JepsenLog.MODEL))));
+            histories.add(new HistoryText(file.getFileName().toString(), "register", List.of(new Group<>(PorcupineFiles.registerLog(Files.readAllLines(file)), PorcupineFiles.REGISTER))));
         }
         return new Corpus(directory.getFileName() + " (" + histories.size() + ")", histories, verdicts);
     }
@@ -59,7 +58,7 @@ record Corpus(String name, List<HistoryText> histories, Map<String, Verdict> ver
         for (Path file : files(directory, ".txt")) {
             String name = file.getFileName().toString();
             verdicts.put(name, name.endsWith("-ok.txt") ? Verdict.VALID : name.endsWith("-bad.txt") ? Verdict.INVALID : Verdict.UNKNOWN);
-            histories.add(new HistoryText(name, "text", EdnKv.read(Files.readAllLines(file)).entrySet().stream()
+            histories.add(new HistoryText(name, "text", PorcupineFiles.keyValues(Files.readAllLines(file)).entrySet().stream()
                     .map(key -> new Group<>(key.getValue(), new AppendRegister(key.getKey()))).toList()));
         }
         return new Corpus("kv (" + histories.size() + ")", histories, verdicts);

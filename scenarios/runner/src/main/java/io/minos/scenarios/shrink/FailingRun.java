@@ -6,7 +6,6 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.liveness.StuckKeys;
 import io.minos.checker.internal.liveness.VanishingWorkload;
@@ -23,6 +22,7 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
@@ -283,7 +283,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         OptionalLong seen = crashNanos() == Long.MAX_VALUE ? seenNanos(first) : OptionalLong.of(crashNanos());
         return new Observation(planned().flatMap(this::injection).toList(),
                 seen.stream().mapToObj(this::loadTime).findFirst(),
-                workloads(first), judgement.run().get(ShapeEvidence.DRAWN) instanceof List<?> drawn
+                workloads(first), judgement.run().get(Shapes.DRAWN) instanceof List<?> drawn
                         ? drawn.stream().map(String::valueOf).toList() : List.of(),
                 episodeAt(seen.orElse(Long.MAX_VALUE)), SweepAim.ofRun(judgement.run()));
     }

@@ -2,7 +2,6 @@ package io.minos.scenarios.shape.internal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.durability.BallastWorkload;
-import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.lease.LockWorkload;
 import io.minos.checker.internal.shape.Shape;
@@ -81,7 +80,7 @@ public final class RunShapes {
         if (scenario.workloads(LeaseWorkload.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
         possible = withScripts(possible, scenario);
         if (workloads.stream().noneMatch(BallastWorkload.class::isInstance)) possible = possible.without(Shape.REPEATED_VALUES);
-        of(scenario, accepted).and(possible).words().forEach(word -> facts.withArray(ShapeEvidence.DRAWN).add(word));
+        of(scenario, accepted).and(possible).words().forEach(word -> facts.withArray(Shapes.DRAWN).add(word));
         List<String> missing = of(scenario, accepted).missingOf(possible);
         if (!missing.isEmpty()) {
             facts.put(Caveats.SKIPPED_SHAPES, String.join(", ", missing)
