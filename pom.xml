@@ -11,6 +11,7 @@
 
   <modules>
     <module>checker/verifier</module>
+    <module>checker/format</module>
     <module>checker</module>
     <module>client</module>
     <module>nemesis</module>
@@ -70,6 +71,7 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.minos</groupId><artifactId>format</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>verifier</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>

@@ -7,9 +7,9 @@
   <description>Histories, workloads, and the checks of linearizability, isolation and other guarantees.</description>
 
   <dependencies>
+    <dependency><groupId>io.minos</groupId><artifactId>format</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>verifier</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>com.carrotsearch</groupId><artifactId>hppc</artifactId></dependency>
     <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-descriptive</artifactId></dependency>
@@ -23,7 +23,7 @@
     <resource>
       <directory>../scenarios/stores/src/main/resources/io/minos/scenarios/store</directory>
       <includes><include>**/profile.yaml</include></includes>
-      <targetPath>io/minos/checker/internal/profile/bundled</targetPath>
+      <targetPath>io/minos/checker/check/profile/bundled</targetPath>
     </resource>
   </resources><plugins>
     <!-- BridgeTest and SetupKnossosTest load Clojure as users do, apart from their own class path. -->

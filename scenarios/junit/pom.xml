@@ -36,6 +36,7 @@
           <sync todir="${contents}" overwrite="true" includeEmptyDirs="false">
             <fileset dir="${project.build.outputDirectory}"/>
             <fileset dir="${project.basedir}/../../checker/target/classes" includes="**/*.class"/>
+            <fileset dir="${project.basedir}/../../checker/format/target/classes" includes="**/*.class"/>
             <fileset dir="${project.basedir}/../../checker/verifier/target/classes" includes="**/*.class"/>
             <fileset dir="${project.basedir}/../../client/target/classes" includes="io/minos/client/**/*.class"/>
             <fileset dir="${project.basedir}/../../nemesis/target/classes" includes="**/*.class"/>

@@ -13,14 +13,14 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.minos.checker.check.Ruling;
-import io.minos.checker.internal.liveness.CatchUpEvidence;
-import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.runner.LoadDriver;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,25 +54,9 @@ class ArrowsTest {
             Map.entry("many runs", "hunt draw sweep shrink suite policy baseline"),
             Map.entry("launch", "launch console doctor job BugHunt ScenarioRun"));
 
-    /** The checker's rooms, in the same form. A released type cannot move, so it may be named apart from its package. */
-    private static final List<Map.Entry<String, String>> CHECKER_ROOMS = List.of(
-            Map.entry("ground", "history model verdict check workload logs internal.events internal.facts"
-                    + " internal.profile internal.shape internal.excuse internal.origin internal.discovery"
-                    + " internal.format internal.output internal.workload internal.etcd linear.Budget linear.Span linear.PairMap"
-                    + " txn.internal txn.ConsistencyModel txn.Phenomenon txn.Options txn.Names txn.Numbering"
-                    + " txn.Txns txn.TxnsBuilder txn.Lists"),
-            Map.entry("readers", "interop internal.etcd.report"),
-            Map.entry("evidence", "internal.evidence internal.plan internal.state internal.logs internal.assertion"
-                    + " check.SuccessfulRequests"),
-            Map.entry("service", "internal.service internal.liveness"),
-            Map.entry("safety", "certificate linear txn txn.internal.check knossos check.told internal.isolation"
-                    + " internal.weak internal.relaxation internal.durability internal.response internal.revision"
-                    + " internal.lease internal.watch internal.etcd.admin internal.etcd.api internal.etcd.auth"
-                    + " internal.etcd.election internal.etcd.imported internal.workload.bank internal.workload.counter"
-                    + " internal.workload.ledger internal.workload.listappend internal.workload.longfork"
-                    + " internal.workload.objects internal.workload.predicate internal.workload.queue"
-                    + " internal.workload.register internal.workload.set"),
-            Map.entry("judge", "judge registry known internal.custom"));
+    /** The checker's rooms are its folders. The packages {@code logs} and {@code registry} have supported types. */
+    private static final List<Map.Entry<String, String>> CHECKER_ROOMS = Stream.of("verdict", "history logs", "model", "workload",
+            "check", "linear txn", "certificate", "rule", "measure", "finding", "judge registry").map(room -> Map.entry(room, room)).toList();
 
     private static boolean isOfRunner(JavaClass type) {
         return !type.getSimpleName().equals("package-info") && type.getSource()
@@ -105,13 +89,13 @@ class ArrowsTest {
     }
 
     @Test
-    void a_room_of_the_checker_uses_only_rooms_below_it() {
+    void a_room_of_the_checker_uses_only_rooms_below_it_and_supported_types() throws IOException {
         Predicate<JavaClass> inUse = within("checker").and(type -> !type.getSimpleName().equals("package-info"));
+        List<String> supported = Files.readAllLines(Path.of("../docs/supported-types.txt"));
 
-        // The account of the plan asks the check of recovery which nodes have caught up.
         assertThat(upwardUses(inUse, "io.minos.checker.", CHECKER_ROOMS))
-                .filteredOn(use -> !use.getOriginClass().isEquivalentTo(PlanAccounting.class)
-                        || !use.getTargetClass().isEquivalentTo(CatchUpEvidence.class)).isEmpty();
+                .filteredOn(use -> !supported.contains(use.getTargetClass().getName().replaceFirst("\\$.*", ""))).isEmpty();
+        assertThat(minos.stream().filter(inUse).map(JavaClass::getPackageName)).noneMatch(name -> name.contains(".internal"));
     }
 
     @Test
@@ -137,12 +121,12 @@ class ArrowsTest {
 
     @Test
     void the_verifier_uses_nothing_else_of_minos() {
-        assertNoUse(within("verifier"), within("checker client nemesis reports scenarios node etcd"));
+        assertNoUse(within("verifier"), within("format checker client nemesis reports scenarios node etcd"));
     }
 
     @Test
     void only_the_certification_calls_the_search_for_certificates() {
-        assertNoUse(within("checker.certificate").negate(), within("checker.certificate.internal.search"));
+        assertNoUse(within("checker.certificate checker.finding").negate(), within("checker.certificate.search"));
     }
 
     @Test
@@ -195,7 +179,7 @@ class ArrowsTest {
                 .ignoreDependency(resideInAnyPackage("io.minos.nemesis.internal", "io.minos.nemesis.internal.trigger"),
                         resideInAPackage("io.minos.nemesis.fault"))
                 // This released type uses the engine of excuses, which reads the Guarantees in its package.
-                .ignoreDependency(belongToAnyOf(Ruling.class), resideInAPackage("..internal.excuse"))
+                .ignoreDependency(belongToAnyOf(Ruling.class), resideInAPackage("..check.excuse"))
                 // The parts of a run implement and take its released types.
                 .ignoreDependency(resideInAPackage("..runner.internal.."), resideInAPackage("io.minos.scenarios.runner"))
                 .check(minos);

@@ -2,10 +2,10 @@ package io.minos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.profile.BugDescription;
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.internal.profile.LogPattern;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.BugDescription;
+import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.LogPattern;
+import io.minos.checker.check.profile.StoreProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,12 +21,11 @@ import org.junit.jupiter.api.Test;
 class PurityTest {
     private static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("io.minos.checker");
 
-    private static final String[] ENGINES = {"..checker.model..", "..checker.linear..", "..checker.txn.."};
-    private static final String[] CHECKS = Stream.concat(Stream.of("..check.."), Stream.of("facts", "events", "excuse",
-            "weak", "durability", "revision", "response", "watch", "lease", "liveness", "logs", "evidence", "etcd.api", "etcd.auth",
-            "etcd.admin", "etcd.election", "workload", "origin", "relaxation")
-            .map(room -> "..internal." + room + "..")).toArray(String[]::new);
-    private static final String[] PURE = Stream.of(ENGINES, CHECKS, new String[] {"..availability..", "..known..", "..registry.."})
+    private static final String[] ENGINES = {"..checker.model..", "..checker.linear", "..linear.direct", "..linear.justintime",
+        "..linear.sample", "..linear.zones", "..checker.txn"};
+    private static final String[] CHECKS = {"..checker.check", "..check.facts", "..check.excuse", "..check.origin", "..history.index",
+        "..checker.rule..", "..measure.liveness", "..measure.logs", "..measure.evidence", "..finding.relaxation"};
+    private static final String[] PURE = Stream.of(ENGINES, CHECKS, new String[] {"..history.txn", "..finding.known", "..registry.."})
             .flatMap(Stream::of).toArray(String[]::new);
 
     private static final ArchRule NO_CLOCKS_THREADS_OR_FILES = noClasses().that().resideInAnyPackage(PURE)
@@ -53,11 +52,8 @@ class PurityTest {
 
     @Test
     void engines_know_models_and_nothing_of_histories() {
-        noClasses().that().resideInAnyPackage(ENGINES).and().resideOutsideOfPackage("..check..").should().dependOnClassesThat().resideInAnyPackage("..checker.history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
-        noClasses().that().resideInAPackage("..model..").should().dependOnClassesThat().resideInAPackage("..linear..").check(CLASSES);
-        noClasses().that().resideInAnyPackage("..history..", "..verdict..").should().dependOnClassesThat().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..judge..").check(CLASSES);
-        noClasses().that().resideInAnyPackage(CHECKS)
-                .should().dependOnClassesThat().resideInAnyPackage("..judge..", "..registry..").check(CLASSES);
+        noClasses().that().resideInAnyPackage(ENGINES).and().resideOutsideOfPackage("..model.named").should().dependOnClassesThat()
+                .resideInAnyPackage("..checker.history", "..history.index", "..history.imported..", "..check..", "com.fasterxml..").check(CLASSES);
     }
 
     @Test

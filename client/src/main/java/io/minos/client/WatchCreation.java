@@ -1,6 +1,6 @@
 package io.minos.client;
 
-import io.minos.checker.internal.facts.ServiceErrors;
+import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;

@@ -1,15 +1,15 @@
 package io.minos.reports;
 
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.events.RunEnd;
-import io.minos.checker.internal.evidence.ShapeEvidence;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.plan.ArrivalAccount;
-import io.minos.checker.internal.plan.PlanAccount;
-import io.minos.checker.internal.state.PlayedRound;
+import io.minos.checker.history.index.PlayedRound;
+import io.minos.checker.history.index.RunEnd;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.measure.evidence.ShapeEvidence;
+import io.minos.checker.measure.logs.NodeLogs;
+import io.minos.checker.measure.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.PlanAccount;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -1,9 +1,9 @@
 package io.minos.reports;
 
 import io.minos.checker.check.Ruling;
-import io.minos.checker.internal.assertion.AssertionCoverage;
-import io.minos.checker.internal.excuse.Excuse;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.check.excuse.Excuse;
+import io.minos.checker.measure.assertion.AssertionCoverage;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;

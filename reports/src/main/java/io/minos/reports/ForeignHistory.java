@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.verdict.Linearization;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.liveness.LivenessNotes;
+import io.minos.checker.measure.liveness.LivenessNotes;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impossible;

@@ -1,7 +1,7 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.service.AvailabilityCheck;
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.measure.service.AvailabilityCheck;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.ServiceTable;

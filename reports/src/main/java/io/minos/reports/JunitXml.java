@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.state.PlayedRound;
+import io.minos.checker.history.index.PlayedRound;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;

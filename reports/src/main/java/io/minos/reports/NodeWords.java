@@ -1,8 +1,8 @@
 package io.minos.reports;
 
+import io.minos.checker.check.profile.LogClock;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
-import io.minos.checker.logs.LogClock;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

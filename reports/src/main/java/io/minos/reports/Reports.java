@@ -1,10 +1,10 @@
 package io.minos.reports;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.timeline.TimelineData;
 import java.io.IOException;
 import java.nio.file.Path;

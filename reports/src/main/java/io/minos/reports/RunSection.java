@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;

@@ -1,7 +1,7 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.logs.InnerPromises;
-import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.measure.logs.InnerPromises;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;

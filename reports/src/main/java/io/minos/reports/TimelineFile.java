@@ -1,9 +1,9 @@
 package io.minos.reports;
 
+import io.minos.checker.check.profile.LogClock;
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.output.Artifacts;
-import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Judgement;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.timeline.TimelineAssets;
 import io.minos.reports.timeline.TimelineData;

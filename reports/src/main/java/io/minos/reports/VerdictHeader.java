@@ -1,9 +1,9 @@
 package io.minos.reports;
 
-import io.minos.checker.certificate.internal.Certification;
+import io.minos.checker.finding.Certification;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.logs.Clue;
-import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.measure.logs.Clue;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;

@@ -1,8 +1,8 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.logs.Clue;
-import io.minos.checker.internal.logs.InnerPromises;
+import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.logs.Clue;
+import io.minos.checker.measure.logs.InnerPromises;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.NodeExcerpt;

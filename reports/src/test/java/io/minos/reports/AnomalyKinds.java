@@ -50,7 +50,7 @@ final class AnomalyKinds {
 
     static Set<String> inSource() throws IOException {
         List<Path> files = new ArrayList<>();
-        for (String room : List.of("check", "internal", "linear/internal/check")) {
+        for (String room : List.of("check", "rule", "measure", "finding/relaxation", "judge/custom")) {
             try (Stream<Path> found = Files.walk(CHECKER.resolve(room))) {
                 found.filter(file -> file.toString().endsWith(".java") && !OTHER_KINDS.contains(file.getFileName().toString()))
                         .forEach(files::add);

@@ -7,7 +7,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.linear.internal.check.LinearizableRegister;
+import io.minos.checker.rule.linear.LinearizableRegister;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.TimelineTab.Pixel;
 import io.minos.reports.serve.ReportServer;

@@ -2,11 +2,11 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.judge.ModelSpec;
+import io.minos.checker.rule.invariant.NamedCheck;
 import io.minos.reports.TimelineTab.Pixel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class TimelineOfOtherToolsTest extends TimelineFixture {
     private static void check(Path file, String model) throws Exception {
         ModelSpec spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE,
                 Set.of("cas"));
-        Recording recording = spec.prepare(io.minos.checker.interop.HistoryFile.read(file, null));
+        Recording recording = spec.prepare(io.minos.checker.history.imported.HistoryFile.read(file, null));
         History history = recording.history(Map.of("file", "history.edn"));
         HistoryWriter.write(file.resolveSibling(Reports.HISTORY), history.events());
         Reports.write(file.getParent(), JUDGE.judge(history, List.of(spec.check(recording))),

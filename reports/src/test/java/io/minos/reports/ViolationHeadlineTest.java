@@ -3,10 +3,10 @@ package io.minos.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.txn.Phenomenon;
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;

@@ -1,6 +1,6 @@
 package io.minos.checker.certificate;
 
-import io.minos.checker.certificate.internal.search.SearchResult;
+import io.minos.checker.certificate.search.SearchResult;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Anomaly;

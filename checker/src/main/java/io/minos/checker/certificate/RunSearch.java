@@ -1,8 +1,8 @@
 package io.minos.checker.certificate;
 
-import io.minos.checker.certificate.internal.search.CertificateSearch;
-import io.minos.checker.certificate.internal.search.SearchResult;
-import io.minos.checker.certificate.internal.search.StepSearch;
+import io.minos.checker.certificate.search.CertificateSearch;
+import io.minos.checker.certificate.search.SearchResult;
+import io.minos.checker.certificate.search.StepSearch;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.verifier.internal.history.OperationFamily;

@@ -1,6 +1,6 @@
 package io.minos.checker.check;
 
-import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.history.index.NodeExit;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.minos.checker.check;
 
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;

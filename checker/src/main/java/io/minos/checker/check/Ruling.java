@@ -1,11 +1,11 @@
 package io.minos.checker.check;
 
+import io.minos.checker.check.excuse.UnexcusedExamples;
+import io.minos.checker.check.origin.LostWrites;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.excuse.UnexcusedExamples;
-import io.minos.checker.internal.origin.LostWrites;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;

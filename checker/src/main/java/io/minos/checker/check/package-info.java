@@ -1,4 +1,4 @@
-/** The interface of a check, and the types that users build on. The checks are in {@code internal}. */
+/** What a check is, the guarantees that it holds a store to, and the facts that several checks need. */
 @NullMarked
 package io.minos.checker.check;
 

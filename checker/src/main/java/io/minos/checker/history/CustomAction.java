@@ -3,7 +3,6 @@ package io.minos.checker.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.internal.CustomJson;
 import io.minos.checker.model.etcd.Answer;
 import java.io.IOException;
 import java.lang.annotation.Retention;

@@ -1,6 +1,5 @@
 package io.minos.checker.history;
 
-import io.minos.checker.history.internal.OperationCatalog;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;

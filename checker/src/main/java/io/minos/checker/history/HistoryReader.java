@@ -2,7 +2,6 @@ package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.internal.HistorySource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

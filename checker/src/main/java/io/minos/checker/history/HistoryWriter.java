@@ -1,8 +1,7 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.internal.CustomJson;
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Secrets;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.minos.checker.history.internal.MaskingGenerator;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.check.Check;
+import io.minos.checker.check.excuse.Excuse;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.finding.known.Circumstances;
+import io.minos.checker.finding.known.KnownBugs;
+import io.minos.checker.finding.relaxation.RelaxationSearch;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.events.EmptiedNodes;
-import io.minos.checker.internal.excuse.Excuse;
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.profile.StoreProfile;
-import io.minos.checker.internal.relaxation.RelaxationSearch;
-import io.minos.checker.known.Circumstances;
-import io.minos.checker.known.KnownBugs;
+import io.minos.checker.history.index.EmptiedNodes;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;

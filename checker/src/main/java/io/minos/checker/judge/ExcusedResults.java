@@ -1,14 +1,14 @@
 package io.minos.checker.judge;
 
-import io.minos.checker.certificate.internal.CertifiedSteps;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
+import io.minos.checker.check.excuse.Excuse;
+import io.minos.checker.check.excuse.ViolationExcuses;
+import io.minos.checker.finding.CertifiedSteps;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.custom.CustomCheck;
-import io.minos.checker.internal.excuse.Excuse;
-import io.minos.checker.internal.excuse.ViolationExcuses;
+import io.minos.checker.judge.custom.CustomCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckDefinition;
 import io.minos.checker.registry.CheckDefinition.Trait;

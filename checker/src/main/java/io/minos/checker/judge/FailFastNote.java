@@ -6,7 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.SegmentEnd;
-import io.minos.checker.internal.state.PlayedRound;
+import io.minos.checker.history.index.PlayedRound;
 import io.minos.checker.verdict.Verdict;
 import java.util.Comparator;
 import java.util.Locale;

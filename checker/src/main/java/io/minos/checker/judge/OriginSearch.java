@@ -1,17 +1,17 @@
 package io.minos.checker.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.facts.WrittenValues;
+import io.minos.checker.check.origin.LostWrites;
+import io.minos.checker.check.origin.Suspects;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.NodeExit;
-import io.minos.checker.internal.facts.WrittenValues;
-import io.minos.checker.internal.origin.LostWrites;
-import io.minos.checker.internal.origin.Suspects;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.NodeExit;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Origin;
 import java.util.ArrayList;

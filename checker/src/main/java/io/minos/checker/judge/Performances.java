@@ -3,7 +3,7 @@ package io.minos.checker.judge;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.durability.BallastCheck;
+import io.minos.checker.rule.durability.BallastCheck;
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Performance;
 import java.util.Comparator;

@@ -1,16 +1,16 @@
 package io.minos.checker.judge;
 
+import io.minos.checker.check.profile.LineKind;
+import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.LogPattern;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Sorted;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.logs.LogSearch;
-import io.minos.checker.internal.logs.NodeCrash;
-import io.minos.checker.internal.profile.LineKind;
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.internal.profile.LogPattern;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.measure.logs.LogSearch;
+import io.minos.checker.measure.logs.NodeCrash;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;

@@ -1,12 +1,12 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.check.excuse.Excuse;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.SegmentEnd;
-import io.minos.checker.internal.assertion.AssertionCoverage;
-import io.minos.checker.internal.excuse.Excuse;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.measure.assertion.AssertionCoverage;
+import io.minos.checker.measure.logs.NodeLogs;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Crash;

@@ -1,19 +1,19 @@
 package io.minos.checker.judge;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.certificate.internal.Certification;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.facts.LossWindows;
+import io.minos.checker.finding.Certification;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.events.RecordedFault;
-import io.minos.checker.internal.events.RunEnd;
-import io.minos.checker.internal.evidence.MissingEvidence;
-import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.history.index.RecordedFault;
+import io.minos.checker.history.index.RunEnd;
+import io.minos.checker.rule.response.MissingEvidence;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;

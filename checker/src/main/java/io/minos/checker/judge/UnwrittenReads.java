@@ -1,8 +1,8 @@
 package io.minos.checker.judge;
 
+import io.minos.checker.check.facts.WrittenValues;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.facts.WrittenValues;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Impossible;

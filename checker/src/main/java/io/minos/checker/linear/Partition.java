@@ -1,6 +1,7 @@
 package io.minos.checker.linear;
 
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.minos.checker.linear;
 
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

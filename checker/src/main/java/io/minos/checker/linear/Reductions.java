@@ -3,6 +3,7 @@ package io.minos.checker.linear;
 import io.minos.checker.model.Footprint;
 import io.minos.checker.model.Footprint.Fact;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

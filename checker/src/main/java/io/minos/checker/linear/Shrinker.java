@@ -2,6 +2,7 @@ package io.minos.checker.linear;
 
 import io.minos.checker.model.Footprint;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package io.minos.checker.logs;
 
+import io.minos.checker.check.profile.LogClock;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

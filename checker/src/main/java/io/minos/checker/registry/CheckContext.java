@@ -2,7 +2,7 @@ package io.minos.checker.registry;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.SegmentEnd;
-import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.history.index.EventIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

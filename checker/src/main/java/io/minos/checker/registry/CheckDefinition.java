@@ -2,8 +2,8 @@ package io.minos.checker.registry;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.weak.PrimaryCheck;
-import io.minos.checker.internal.weak.ReplicaReads;
+import io.minos.checker.rule.weak.PrimaryCheck;
+import io.minos.checker.rule.weak.ReplicaReads;
 import io.minos.checker.workload.RequiredGuarantee;
 import java.util.List;
 import java.util.Optional;

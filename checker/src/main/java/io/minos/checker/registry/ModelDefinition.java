@@ -1,18 +1,18 @@
 package io.minos.checker.registry;
 
 import io.minos.checker.check.Check;
-import io.minos.checker.check.told.NamedCheck;
-import io.minos.checker.internal.etcd.imported.EtcdModelCheck;
-import io.minos.checker.internal.etcd.report.EtcdReport;
-import io.minos.checker.interop.Recording;
-import io.minos.checker.interop.Refusals;
-import io.minos.checker.interop.Transactions;
+import io.minos.checker.history.imported.Recording;
+import io.minos.checker.history.imported.Refusals;
+import io.minos.checker.history.imported.Transactions;
+import io.minos.checker.history.imported.etcd.EtcdReport;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;
-import io.minos.checker.linear.internal.check.ModelCheck;
 import io.minos.checker.model.named.NamedModel;
+import io.minos.checker.rule.etcd.imported.EtcdModelCheck;
+import io.minos.checker.rule.invariant.NamedCheck;
+import io.minos.checker.rule.linear.ModelCheck;
+import io.minos.checker.rule.txn.TxnsCheck;
 import io.minos.checker.txn.ConsistencyModel;
-import io.minos.checker.txn.internal.check.TxnsCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

@@ -1,7 +1,8 @@
 package io.minos.checker.txn;
 
-import static io.minos.checker.txn.Phenomenon.*;
+import static io.minos.checker.model.Phenomenon.*;
 
+import io.minos.checker.model.Phenomenon;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,7 @@
 package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.IntArrayList;
+import io.minos.checker.model.Phenomenon;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

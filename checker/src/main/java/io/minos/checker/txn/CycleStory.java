@@ -1,5 +1,7 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.TxnAnomaly.Link;
 import io.minos.checker.txn.Walk.Hop;
 import java.util.ArrayList;

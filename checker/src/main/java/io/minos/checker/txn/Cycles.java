@@ -1,6 +1,7 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.txn.Phenomenon.Order;
+import io.minos.checker.model.Phenomenon;
+import io.minos.checker.model.Phenomenon.Order;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,6 +1,7 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
 import io.minos.checker.txn.Versions.Source;
 
 /** Why one transaction comes before another, in words, from what the edge between them is about. */

@@ -1,5 +1,7 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.model.Phenomenon;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

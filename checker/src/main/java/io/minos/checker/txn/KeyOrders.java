@@ -1,7 +1,8 @@
 package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.IntArrayList;
-import io.minos.checker.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
 import io.minos.checker.txn.Versions.Source;
 import java.util.ArrayList;
 import java.util.BitSet;

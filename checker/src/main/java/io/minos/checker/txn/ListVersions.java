@@ -1,6 +1,8 @@
 package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.IntArrayList;
+import io.minos.checker.history.txn.Lists;
+import io.minos.checker.history.txn.Txns;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

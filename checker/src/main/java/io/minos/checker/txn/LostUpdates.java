@@ -1,7 +1,9 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.linear.PairMap;
-import io.minos.checker.txn.Txns.Kind;
+import io.minos.checker.history.txn.PairMap;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
+import io.minos.checker.model.Phenomenon;
 import java.util.BitSet;
 
 /** Transactions that read the same version of a key and both wrote it: one of them cannot have seen the other. */

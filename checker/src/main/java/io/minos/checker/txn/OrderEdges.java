@@ -1,6 +1,7 @@
 package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.IntArrayList;
+import io.minos.checker.history.txn.Txns;
 import java.util.BitSet;
 
 /**

@@ -1,6 +1,8 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
+import io.minos.checker.model.Phenomenon;
 import java.util.BitSet;
 
 /** What one transaction appended to one list must stand in it in the order in which it was appended. */

@@ -1,7 +1,9 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.txn.Txns.Kind;
-import io.minos.checker.txn.Txns.Outcome;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns.Outcome;
+import io.minos.checker.model.Phenomenon;
 import java.util.BitSet;
 
 /** What a register must not show: a value of nobody, of who failed, or from the middle of a transaction. */

@@ -1,6 +1,8 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.Versions.Source;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,7 +1,9 @@
 package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.IntLongHashMap;
-import io.minos.checker.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
+import io.minos.checker.model.Phenomenon;
 import java.util.BitSet;
 import java.util.function.Function;
 

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.history.txn.Txns;
 import io.minos.checker.linear.Budget;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.model.Phenomenon;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

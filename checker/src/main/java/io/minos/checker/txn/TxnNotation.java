@@ -1,7 +1,10 @@
 package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.IntArrayList;
-import io.minos.checker.txn.Txns.Outcome;
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Outcome;
+import io.minos.checker.history.txn.TxnsBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.model.Phenomenon;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.minos.checker.txn;
 
 import com.carrotsearch.hppc.ByteArrayList;
 import com.carrotsearch.hppc.IntArrayList;
+import io.minos.checker.history.txn.Txns;
 
 /**
  * Which version of a register came before which, pair by pair, and how that is known. A version is the micro operation that

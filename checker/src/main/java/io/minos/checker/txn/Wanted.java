@@ -7,7 +7,8 @@ import static io.minos.checker.txn.Dependency.RW;
 import static io.minos.checker.txn.Dependency.WR;
 import static io.minos.checker.txn.Dependency.WW;
 
-import io.minos.checker.txn.Phenomenon.Order;
+import io.minos.checker.model.Phenomenon;
+import io.minos.checker.model.Phenomenon.Order;
 
 /**
  * The kind of cycle that is looked for.

@@ -1,8 +1,9 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.linear.PairMap;
-import io.minos.checker.txn.Txns.Kind;
-import io.minos.checker.txn.Txns.Outcome;
+import io.minos.checker.history.txn.PairMap;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Kind;
+import io.minos.checker.history.txn.Txns.Outcome;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.minos.checker.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.history.CustomJson;
 import io.minos.checker.verdict.Anomaly;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

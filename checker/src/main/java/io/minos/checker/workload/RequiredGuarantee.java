@@ -1,7 +1,7 @@
 package io.minos.checker.workload;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.txn.Phenomenon;
+import io.minos.checker.model.Phenomenon;
 import java.util.Optional;
 import java.util.function.Predicate;
 

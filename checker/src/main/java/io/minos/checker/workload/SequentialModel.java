@@ -1,7 +1,7 @@
 package io.minos.checker.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.history.CustomJson;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

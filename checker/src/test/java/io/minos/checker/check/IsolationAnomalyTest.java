@@ -3,11 +3,11 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
-import io.minos.checker.internal.workload.listappend.ListAppendCheck;
-import io.minos.checker.judge.internal.levels.IsolationAnomaly;
-import io.minos.checker.judge.internal.levels.LevelTable;
+import io.minos.checker.judge.levels.IsolationAnomaly;
+import io.minos.checker.judge.levels.LevelTable;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.txn.internal.check.TxnsCheck;
+import io.minos.checker.rule.listappend.ListAppendCheck;
+import io.minos.checker.rule.txn.TxnsCheck;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.rule.txn.TxnsCheck;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.txn.TxnNotation;
-import io.minos.checker.txn.internal.check.TxnsCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;

@@ -2,10 +2,10 @@ package io.minos.checker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.workload.counter.CounterCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.rule.counter.CounterCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;

@@ -3,12 +3,12 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.durability.Durability;
-import io.minos.checker.internal.lease.LeaseCheck;
-import io.minos.checker.internal.lease.LockCheck;
-import io.minos.checker.internal.revision.RevisionMonotonic;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.rule.durability.Durability;
+import io.minos.checker.rule.lease.LeaseCheck;
+import io.minos.checker.rule.lease.LockCheck;
+import io.minos.checker.rule.revision.RevisionMonotonic;
+import io.minos.checker.rule.watch.WatchCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.evidence.EnoughEvidence;
-import io.minos.checker.internal.lease.LeaseCheck;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.revision.KeyVersions;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.measure.evidence.EnoughEvidence;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.registry.CheckContext;
+import io.minos.checker.rule.lease.LeaseCheck;
+import io.minos.checker.rule.revision.KeyVersions;
+import io.minos.checker.rule.watch.WatchCheck;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.linear.internal.check.LinearizableRegister;
+import io.minos.checker.rule.linear.LinearizableRegister;
+import io.minos.checker.rule.watch.WatchCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;

@@ -7,13 +7,13 @@ import io.minos.checker.definitions.SmallHistory.SmallFault;
 import io.minos.checker.definitions.SmallTxn.Ending;
 import io.minos.checker.definitions.SmallTxn.Step;
 import io.minos.checker.definitions.SmallTxn.Verb;
-import io.minos.checker.internal.discovery.WorkloadRegistry;
-import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.CompanionWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.WorkloadRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ class DefinitionsTest {
 
         assertThat(WorkloadRegistry.all().stream().filter(workload -> !(workload instanceof CustomWorkload)
                 && !(workload instanceof CompanionWorkload) // Their checks only compare.
-                && workload.getClass().getName().contains(".internal.")).map(WorkloadDefinition::kind))
+                && workload.getClass().getName().contains(".rule.")).map(WorkloadDefinition::kind))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
     }

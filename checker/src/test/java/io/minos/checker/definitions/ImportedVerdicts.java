@@ -1,11 +1,11 @@
 package io.minos.checker.definitions;
 
-import io.minos.checker.check.told.NamedCheck;
-import io.minos.checker.interop.Format;
-import io.minos.checker.interop.HistoryFile;
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.Format;
+import io.minos.checker.history.imported.HistoryFile;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.rule.invariant.NamedCheck;
 import io.minos.checker.verdict.CheckResult;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.minos.checker.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.certificate.internal.StoredCertificate;
+import io.minos.checker.certificate.StoredCertificate;
 import io.minos.checker.definitions.GuaranteeCell.LossKind;
 import io.minos.checker.definitions.LevelRow.Respects;
 import io.minos.checker.definitions.LevelRow.Rule;

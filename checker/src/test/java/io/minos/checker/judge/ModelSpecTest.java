@@ -3,13 +3,13 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.interop.EdnNotation;
-import io.minos.checker.interop.Format;
-import io.minos.checker.interop.HistoryFile;
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.EdnNotation;
+import io.minos.checker.history.imported.Format;
+import io.minos.checker.history.imported.HistoryFile;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.rule.invariant.NamedCheck;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;

@@ -3,7 +3,7 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Ruling;
-import io.minos.checker.internal.excuse.Excuse;
+import io.minos.checker.check.excuse.Excuse;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.workload.set.SetCheck;
+import io.minos.checker.rule.set.SetCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Prelude;
 import java.time.Duration;

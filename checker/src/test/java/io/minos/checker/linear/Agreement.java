@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

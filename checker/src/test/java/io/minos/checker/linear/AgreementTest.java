@@ -10,6 +10,7 @@ import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register;
 import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.minos.checker.linear;
 
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

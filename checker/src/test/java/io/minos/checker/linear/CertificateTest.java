@@ -3,8 +3,9 @@ package io.minos.checker.linear;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.model.Cell;
-import io.minos.checker.model.Register.Action;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.Span;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package io.minos.checker.linear;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.Oracles;
+import io.minos.checker.model.Span;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.model.named.NamedModel;
 import io.minos.checker.model.named.Told.Ending;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.Oracles;
 import io.minos.checker.linear.justintime.JustInTime;
-import io.minos.checker.model.AppendRegister.Action;
 import io.minos.checker.model.AppendRegister;
+import io.minos.checker.model.AppendRegister.Action;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

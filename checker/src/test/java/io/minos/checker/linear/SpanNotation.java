@@ -1,6 +1,7 @@
 package io.minos.checker.linear;
 
-import io.minos.checker.model.named.Datum;
+import io.minos.checker.history.Datum;
+import io.minos.checker.model.Span;
 import io.minos.checker.model.named.NamedModel;
 import io.minos.checker.model.named.Told;
 import io.minos.checker.model.named.Told.Ending;

@@ -8,6 +8,7 @@ import io.minos.checker.linear.sample.Shape;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register;
 import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -2,6 +2,7 @@ package io.minos.checker.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.profile.LogClock;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

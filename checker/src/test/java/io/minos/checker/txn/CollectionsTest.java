@@ -2,7 +2,7 @@ package io.minos.checker.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.linear.PairMap;
+import io.minos.checker.history.txn.PairMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.minos.checker.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.model.Phenomenon;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -3,7 +3,8 @@ package io.minos.checker.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.linear.Budget;
-import io.minos.checker.txn.Phenomenon.Order;
+import io.minos.checker.model.Phenomenon;
+import io.minos.checker.model.Phenomenon.Order;
 import io.minos.checker.txn.Walk.Hop;
 import java.util.ArrayList;
 import java.util.List;

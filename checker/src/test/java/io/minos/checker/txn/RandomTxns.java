@@ -1,6 +1,9 @@
 package io.minos.checker.txn;
 
-import io.minos.checker.txn.Txns.Outcome;
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Outcome;
+import io.minos.checker.history.txn.TxnsBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

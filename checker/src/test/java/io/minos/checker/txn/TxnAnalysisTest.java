@@ -3,6 +3,10 @@ package io.minos.checker.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.TxnsBuilder;
+import io.minos.checker.model.Phenomenon;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.minos.checker.txn;
 
+import io.minos.checker.history.txn.Txns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

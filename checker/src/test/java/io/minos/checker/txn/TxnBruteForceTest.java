@@ -3,6 +3,8 @@ package io.minos.checker.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.Oracles;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.TxnBruteForce.Respect;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;

@@ -2,7 +2,11 @@ package io.minos.checker.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.TxnsBuilder;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.model.Phenomenon;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.minos.checker.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.model.Phenomenon;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

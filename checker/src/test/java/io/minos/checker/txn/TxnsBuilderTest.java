@@ -3,7 +3,11 @@ package io.minos.checker.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.txn.Txns.Outcome;
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.history.txn.Numbering;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Outcome;
+import io.minos.checker.history.txn.TxnsBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,6 +2,7 @@ package io.minos.checker.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.Walk.Hop;
 import java.util.ArrayList;
 import java.util.Arrays;

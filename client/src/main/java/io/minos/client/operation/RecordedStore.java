@@ -2,15 +2,15 @@ package io.minos.client.operation;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.ArgumentDraw;
 import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.CustomJson;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WorkloadAction;
-import io.minos.checker.history.internal.ArgumentDraw;
-import io.minos.checker.history.internal.CustomJson;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;

@@ -7,7 +7,7 @@ import io.minos.checker.history.Event.Facts;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import io.minos.etcd.api.Event;
 import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.RangeResponse;

@@ -3,7 +3,7 @@ package io.minos.nemesis.fault;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceFacts;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.minos.nemesis.fault;
 
-import io.minos.checker.internal.events.FaultFacts;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultFacts;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.internal.CrashParameters;
 import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.nemesis.internal.NamedWays;

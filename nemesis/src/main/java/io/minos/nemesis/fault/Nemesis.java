@@ -2,9 +2,9 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.cluster.Processes;

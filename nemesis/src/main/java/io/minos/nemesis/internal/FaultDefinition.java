@@ -1,7 +1,7 @@
 package io.minos.nemesis.internal;
 
-import io.minos.checker.internal.events.FaultFacts;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultFacts;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Parameter;

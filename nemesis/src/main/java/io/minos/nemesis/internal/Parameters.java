@@ -1,6 +1,6 @@
 package io.minos.nemesis.internal;
 
-import io.minos.checker.internal.format.Quantities;
+import io.minos.format.Quantities;
 import io.minos.nemesis.fault.Parameter;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.process;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -3,9 +3,9 @@ package io.minos.nemesis.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
-import io.minos.checker.internal.events.OlderHistories;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
+import io.minos.checker.history.index.OlderHistories;
 import io.minos.nemesis.testkit.ListRecorder;
 import java.util.EnumSet;
 import java.util.List;

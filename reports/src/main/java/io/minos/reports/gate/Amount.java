@@ -1,6 +1,6 @@
 package io.minos.reports.gate;
 
-import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;

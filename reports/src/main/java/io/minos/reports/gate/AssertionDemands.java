@@ -1,7 +1,7 @@
 package io.minos.reports.gate;
 
-import io.minos.checker.internal.assertion.AssertionCheck;
-import io.minos.checker.internal.assertion.AssertionCoverage;
+import io.minos.checker.measure.assertion.AssertionCheck;
+import io.minos.checker.measure.assertion.AssertionCoverage;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Units;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.minos.reports.gate;
 
-import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Verdict;

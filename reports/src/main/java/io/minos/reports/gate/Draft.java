@@ -3,7 +3,7 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;

@@ -1,7 +1,6 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
@@ -9,6 +8,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.internal.BuildMatch;
 import io.minos.reports.internal.RunBacking;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.reports.plot.Markup;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.minos.reports.internal;
 
-import io.minos.checker.internal.excuse.Excuse;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.check.excuse.Excuse;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.logs.NodeLogs;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;

@@ -2,9 +2,9 @@ package io.minos.reports.internal;
 
 import static java.util.stream.Collectors.joining;
 
-import io.minos.checker.internal.liveness.CatchUpEvidence;
-import io.minos.checker.internal.plan.PlanAccount;
-import io.minos.checker.internal.plan.PlanAccount.Tally;
+import io.minos.checker.measure.liveness.CatchUpEvidence;
+import io.minos.checker.measure.plan.PlanAccount;
+import io.minos.checker.measure.plan.PlanAccount.Tally;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.List;

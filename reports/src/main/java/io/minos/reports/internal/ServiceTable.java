@@ -1,6 +1,6 @@
 package io.minos.reports.internal;
 
-import io.minos.checker.internal.service.AvailabilityCheck;
+import io.minos.checker.measure.service.AvailabilityCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.ServiceLevels;
 import io.minos.checker.verdict.ServiceLevels.Period;

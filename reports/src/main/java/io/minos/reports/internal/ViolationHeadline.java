@@ -1,6 +1,6 @@
 package io.minos.reports.internal;
 
-import io.minos.checker.internal.relaxation.Relaxation;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;

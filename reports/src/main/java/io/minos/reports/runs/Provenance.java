@@ -1,6 +1,6 @@
 package io.minos.reports.runs;
 
-import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.reports.RunFacts;
 import io.minos.reports.runs.internal.SystemPrograms;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.minos.reports.text;
 
-import io.minos.checker.internal.relaxation.Relaxation;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impasse;

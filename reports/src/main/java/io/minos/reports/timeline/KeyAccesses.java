@@ -2,6 +2,7 @@ package io.minos.reports.timeline;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.Datum;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
@@ -9,8 +10,7 @@ import io.minos.checker.history.LockAction;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.interop.Recorded;
-import io.minos.checker.model.named.Datum;
+import io.minos.checker.history.imported.Recorded;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.minos.reports.timeline;
 
-import io.minos.checker.logs.LogClock;
+import io.minos.checker.check.profile.LogClock;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.minos.reports.timeline;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Datum;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.history.Values;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.interop.Recorded;
-import io.minos.checker.model.named.Datum;
+import io.minos.checker.history.imported.Recorded;
 import io.minos.reports.series.Call;
 import java.util.List;
 import java.util.stream.Collectors;

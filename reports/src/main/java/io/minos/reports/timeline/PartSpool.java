@@ -1,6 +1,6 @@
 package io.minos.reports.timeline;
 
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Secrets;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

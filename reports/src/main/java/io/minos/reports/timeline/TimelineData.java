@@ -1,10 +1,10 @@
 package io.minos.reports.timeline;
 
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.minos.checker.check.profile.LogClock;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.interop.Recorded;
-import io.minos.checker.logs.LogClock;
+import io.minos.checker.history.imported.Recorded;
 import io.minos.reports.series.Call;
 import io.minos.reports.series.Pairing;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static io.minos.reports.gate.GatedRuns.evidence;
 import static io.minos.reports.gate.GatedRuns.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.plan.PlanAccount;
-import io.minos.checker.internal.plan.PlanAccount.Stretch;
-import io.minos.checker.internal.plan.PlanAccount.Tally;
+import io.minos.checker.measure.plan.PlanAccount;
+import io.minos.checker.measure.plan.PlanAccount.Stretch;
+import io.minos.checker.measure.plan.PlanAccount.Tally;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -1,8 +1,8 @@
 package io.minos.scenarios;
 
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.Quantities;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.baseline.internal.BaselineFile;

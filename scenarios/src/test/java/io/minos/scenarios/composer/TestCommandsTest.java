@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.service.ServiceSummary;
+import io.minos.checker.measure.service.ServiceSummary;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.cli.Cli;

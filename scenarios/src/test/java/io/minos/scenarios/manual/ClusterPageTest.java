@@ -3,9 +3,9 @@ package io.minos.scenarios.manual;
 import static io.minos.scenarios.manual.GeneratedPart.assertGenerated;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.format.FormatTables;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Section;
+import io.minos.format.FormatTables;
+import io.minos.format.Key;
+import io.minos.format.Section;
 import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.scenario.ScenarioFile;

@@ -2,8 +2,8 @@ package io.minos.scenarios.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.format.FormatTables;
-import io.minos.checker.internal.format.Section;
+import io.minos.format.FormatTables;
+import io.minos.format.Section;
 import io.minos.scenarios.cli.internal.FileFormat;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.minos.scenarios.manual;
 import static io.minos.scenarios.manual.GeneratedPart.assertGenerated;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.ScenarioFile;

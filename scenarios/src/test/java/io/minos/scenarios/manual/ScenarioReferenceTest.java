@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.minos.checker.internal.format.FormatTables;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
-import io.minos.checker.internal.workload.Meaning;
+import io.minos.checker.workload.Meaning;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.format.FormatTables;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.ScenarioFile;

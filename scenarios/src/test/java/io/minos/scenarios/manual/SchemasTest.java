@@ -13,7 +13,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.minos.checker.internal.profile.ProfileException;
+import io.minos.checker.check.profile.ProfileException;
 import io.minos.scenarios.baseline.internal.BaselineFile;
 import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.policy.PolicyFile;

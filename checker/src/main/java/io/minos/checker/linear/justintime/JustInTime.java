@@ -3,8 +3,8 @@ package io.minos.checker.linear.justintime;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
-import io.minos.checker.linear.Span;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.List;
 import java.util.function.Function;
 

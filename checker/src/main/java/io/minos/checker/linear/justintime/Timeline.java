@@ -1,9 +1,9 @@
 package io.minos.checker.linear.justintime;
 
 import io.minos.checker.linear.Reductions;
-import io.minos.checker.linear.Span;
 import io.minos.checker.model.Footprint.Fact;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,6 +1,6 @@
 package io.minos.checker.linear.justintime;
 
-import io.minos.checker.linear.PairMap;
+import io.minos.checker.history.txn.PairMap;
 import io.minos.checker.model.Footprint.Fact;
 import io.minos.checker.model.Model;
 import java.util.ArrayList;

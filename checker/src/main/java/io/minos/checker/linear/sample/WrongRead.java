@@ -1,8 +1,8 @@
 package io.minos.checker.linear.sample;
 
-import io.minos.checker.linear.Span;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

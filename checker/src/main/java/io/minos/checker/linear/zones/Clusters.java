@@ -1,11 +1,11 @@
 package io.minos.checker.linear.zones;
 
 import io.minos.checker.linear.Finding;
-import io.minos.checker.linear.Span;
 import io.minos.checker.model.Footprint;
 import io.minos.checker.model.Footprint.Fact;
 import io.minos.checker.model.Model;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,10 +5,10 @@ import io.minos.checker.linear.Certificate;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
-import io.minos.checker.linear.Span;
-import io.minos.checker.linear.internal.DirectDecision;
+import io.minos.checker.linear.direct.DirectDecision;
 import io.minos.checker.model.Model;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.Span;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.minos.checker.linear.zones;
 
 import io.minos.checker.linear.Finding;
-import io.minos.checker.linear.Span;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

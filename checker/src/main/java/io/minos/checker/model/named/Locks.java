@@ -1,8 +1,9 @@
 package io.minos.checker.model.named;
 
+import io.minos.checker.history.Datum;
+import io.minos.checker.model.ImpossibleResponse;
 import io.minos.checker.model.Mutex;
 import io.minos.checker.model.OwnerlessMutex;
-import io.minos.checker.model.internal.ImpossibleResponse;
 import java.util.List;
 
 /** The vocabularies of locks. */

@@ -1,11 +1,11 @@
 package io.minos.checker.model.named;
 
-import io.minos.checker.interop.Recorded;
-import io.minos.checker.interop.Recording;
-import io.minos.checker.interop.Refusals;
-import io.minos.checker.linear.Span;
+import io.minos.checker.history.imported.Recorded;
+import io.minos.checker.history.imported.Recording;
+import io.minos.checker.history.imported.Refusals;
+import io.minos.checker.model.ImpossibleResponse;
 import io.minos.checker.model.Model;
-import io.minos.checker.model.internal.ImpossibleResponse;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

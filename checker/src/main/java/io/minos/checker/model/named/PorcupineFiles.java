@@ -1,11 +1,11 @@
 package io.minos.checker.model.named;
 
-import io.minos.checker.interop.Format;
-import io.minos.checker.interop.HistoryFile;
-import io.minos.checker.interop.Refusals;
-import io.minos.checker.linear.Span;
+import io.minos.checker.history.imported.Format;
+import io.minos.checker.history.imported.HistoryFile;
+import io.minos.checker.history.imported.Refusals;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.Span;
 import java.util.List;
 import java.util.Map;
 

@@ -1,10 +1,11 @@
 package io.minos.checker.model.named;
 
+import io.minos.checker.history.Datum;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.MultiRegister;
-import io.minos.checker.model.Register.Action;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.Register.Action;
 import io.minos.checker.model.VersionedRegister;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Registers {
     static final NamedModel<?, ?> REGISTER = new NamedModel<>("register", "one value; it is nil at first",
             List.of("read → value", "write value", "delete"), Registers::plain, (name, actions) -> new Register(name), "write");
-    static final NamedModel<?, ?> CAS_REGISTER = new NamedModel<>("cas-register", "one value with compare-and-set; it is nil at first",
+    static final NamedModel<Cell, Register.Action> CAS_REGISTER = new NamedModel<>("cas-register", "one value with compare-and-set; it is nil at first",
             List.of("read → value", "write value", "delete", "cas [old new]"), Registers::withCas, (name, actions) -> new Register(name), "write");
     static final NamedModel<?, ?> VERSIONED_REGISTER = new NamedModel<>("versioned-register", "one value and a count of its changes; it is nil and 0 at first",
             List.of("read → [version value]", "write [nil value] → [version value]", "cas [nil [old new]] → [version [old new]]"),
@@ -22,7 +23,7 @@ final class Registers {
     static final NamedModel<?, ?> MULTI_REGISTER = new NamedModel<>("multi-register", "values by key, and transactions over them; each is nil at first",
             List.of("txn [[read key nil] [write key value] [delete key nil] …] → the same with what was read, each seeing the writes before it"),
             Registers::transaction, (name, actions) -> new MultiRegister(), "txn");
-    static final NamedModel<?, ?> KV = new NamedModel<>("kv", "one text with append, as a key of a store; it is empty at first",
+    static final NamedModel<String, AppendRegister.Action> KV = new NamedModel<>("kv", "one text with append, as a key of a store; it is empty at first",
             List.of("get → text", "put text", "append text"), Registers::text, (name, actions) -> new AppendRegister(name), "append");
 
     private Registers() {}

@@ -1,11 +1,12 @@
 package io.minos.checker.model.named;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Datum;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.FifoQueue;
 import io.minos.checker.model.FiniteSet;
+import io.minos.checker.model.ImpossibleResponse;
 import io.minos.checker.model.UnorderedQueue;
-import io.minos.checker.model.internal.ImpossibleResponse;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.minos.checker.model.named;
 
+import io.minos.checker.history.Datum;
+
 /**
  * An operation as a history tells it.
  *

@@ -2,12 +2,12 @@ package io.minos.checker.linear.justintime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.linear.Span;
 import io.minos.checker.linear.sample.RegisterSample;
 import io.minos.checker.linear.sample.Shape;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register;
 import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

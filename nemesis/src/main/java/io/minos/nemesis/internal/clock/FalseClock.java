@@ -3,7 +3,7 @@ package io.minos.nemesis.internal.clock;
 import static io.minos.nemesis.internal.Aim.LEADER;
 import static io.minos.nemesis.internal.Aim.RANDOM;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.clock.Lie;
 import io.minos.nemesis.clock.ProcessClocks;
 import io.minos.nemesis.cluster.Capabilities;

@@ -1,7 +1,7 @@
 package io.minos.nemesis.internal.command;
 
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.internal.crash;
 
-import io.minos.checker.internal.events.DroppedChange;
+import io.minos.checker.history.index.DroppedChange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.minos.nemesis.internal.crash;
 
-import io.minos.checker.internal.events.DroppedChange;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.history.index.DroppedChange;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.format.output.Artifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

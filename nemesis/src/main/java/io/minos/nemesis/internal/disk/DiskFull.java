@@ -3,10 +3,10 @@ package io.minos.nemesis.internal.disk;
 import static io.minos.nemesis.internal.Aim.FOLLOWER;
 import static io.minos.nemesis.internal.Aim.LEADER;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.profile.LineKind;
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.internal.profile.OlderProfiles;
+import io.minos.checker.check.profile.LineKind;
+import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.OlderProfiles;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Ballast;

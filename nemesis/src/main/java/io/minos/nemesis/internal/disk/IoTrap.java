@@ -1,8 +1,8 @@
 package io.minos.nemesis.internal.disk;
 
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.disk.IoTrace;

@@ -6,9 +6,9 @@ import static io.minos.nemesis.internal.Aim.LEADER;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.events.DroppedChange;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.DroppedChange;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;

@@ -2,7 +2,7 @@ package io.minos.nemesis.internal.members;
 
 import static io.minos.nemesis.internal.Aim.RANDOM;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;

@@ -3,9 +3,9 @@ package io.minos.nemesis.internal.members;
 import static io.minos.nemesis.internal.Aim.RANDOM;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.durability.Backups;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
+import io.minos.checker.rule.durability.Backups;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.BackupRestorer;

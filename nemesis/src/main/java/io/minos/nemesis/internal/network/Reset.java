@@ -4,7 +4,7 @@ import static io.minos.nemesis.internal.Aim.ALL;
 import static io.minos.nemesis.internal.Aim.LEADER;
 import static io.minos.nemesis.internal.Aim.RANDOM;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;

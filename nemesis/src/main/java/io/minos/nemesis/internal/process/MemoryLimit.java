@@ -4,10 +4,10 @@ import static io.minos.nemesis.internal.Aim.FOLLOWER;
 import static io.minos.nemesis.internal.Aim.LEADER;
 
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
-import io.minos.checker.internal.events.FaultFacts;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
+import io.minos.checker.history.index.FaultFacts;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;

@@ -3,7 +3,7 @@ package io.minos.nemesis.internal.process;
 import static io.minos.nemesis.internal.Aim.FOLLOWER;
 import static io.minos.nemesis.internal.Aim.LEADER;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.internal.process;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;

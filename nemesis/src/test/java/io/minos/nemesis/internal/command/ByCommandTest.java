@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.events.EvidenceFacts;
-import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.history.index.EvidenceFacts;
+import io.minos.checker.history.index.EvidenceKind;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.disk.StoppedFiles;

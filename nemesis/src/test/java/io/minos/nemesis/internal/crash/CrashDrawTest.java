@@ -2,7 +2,7 @@ package io.minos.nemesis.internal.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.events.DroppedChange;
+import io.minos.checker.history.index.DroppedChange;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

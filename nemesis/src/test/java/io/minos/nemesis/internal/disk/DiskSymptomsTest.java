@@ -2,8 +2,8 @@ package io.minos.nemesis.internal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.trigger.LogWatch.Sign;

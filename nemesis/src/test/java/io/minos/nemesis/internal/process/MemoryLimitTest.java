@@ -3,7 +3,7 @@ package io.minos.nemesis.internal.process;
 import static io.minos.nemesis.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.history.index.EvidenceKind;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.cluster.Processes;

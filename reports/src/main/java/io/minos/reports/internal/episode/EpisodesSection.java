@@ -1,6 +1,6 @@
 package io.minos.reports.internal.episode;
 
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;

@@ -1,8 +1,8 @@
 package io.minos.reports.internal.finding;
 
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.relaxation.Relaxation;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Extent;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Violations;

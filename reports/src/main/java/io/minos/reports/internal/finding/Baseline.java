@@ -1,8 +1,8 @@
 package io.minos.reports.internal.finding;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.minos.reports.internal.finding;
 
-import io.minos.checker.internal.logs.Clue;
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.measure.logs.Clue;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Origin;

@@ -1,8 +1,8 @@
 package io.minos.reports.internal.finding;
 
-import io.minos.checker.internal.logs.Clue;
-import io.minos.checker.internal.logs.DatedEntry;
-import io.minos.checker.internal.logs.RunClues;
+import io.minos.checker.measure.logs.Clue;
+import io.minos.checker.measure.logs.DatedEntry;
+import io.minos.checker.measure.logs.RunClues;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;

@@ -1,7 +1,7 @@
 package io.minos.reports.internal.finding;
 
-import io.minos.checker.internal.events.OlderAnomalies;
-import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.history.index.OlderAnomalies;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Crash;
 import io.minos.checker.verdict.NodeExcerpt;

@@ -1,10 +1,9 @@
 package io.minos.reports.internal.finding;
 
-import io.minos.checker.internal.liveness.LeakCheck;
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.relaxation.Relaxation;
-import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.finding.relaxation.Relaxation;
+import io.minos.checker.measure.liveness.LeakCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
@@ -13,6 +12,7 @@ import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Shapes;
 import io.minos.checker.verdict.Violations;
+import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.minos.reports.internal.finding;
 
-import io.minos.checker.internal.relaxation.Relaxation;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.KnownBug;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.minos.reports.internal.finding;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.history.SegmentEnd;
-import io.minos.checker.internal.events.RunEnd;
-import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.relaxation.Relaxation;
-import io.minos.checker.internal.workload.ledger.LedgerJudge;
+import io.minos.checker.history.index.RunEnd;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.logs.NodeLogs;
+import io.minos.checker.rule.ledger.LedgerJudge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;

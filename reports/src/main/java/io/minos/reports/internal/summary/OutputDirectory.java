@@ -1,6 +1,6 @@
 package io.minos.reports.internal.summary;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

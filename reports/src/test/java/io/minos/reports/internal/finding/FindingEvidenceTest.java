@@ -3,12 +3,12 @@ package io.minos.reports.internal.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.finding.relaxation.RelaxationSearch;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Headline;

@@ -2,7 +2,7 @@ package io.minos.reports.internal.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.relaxation.Relaxation;
+import io.minos.checker.finding.relaxation.Relaxation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Judgement;
 import java.io.IOException;

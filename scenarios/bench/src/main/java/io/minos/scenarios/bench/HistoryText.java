@@ -1,10 +1,10 @@
 package io.minos.scenarios.bench;
 
 import io.minos.checker.linear.Groups.Group;
-import io.minos.checker.linear.Span;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register.Action;
+import io.minos.checker.model.Span;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

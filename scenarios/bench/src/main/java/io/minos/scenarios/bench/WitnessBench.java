@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench;
 
-import io.minos.checker.certificate.internal.CertificateTiming;
+import io.minos.checker.finding.CertificateTiming;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;

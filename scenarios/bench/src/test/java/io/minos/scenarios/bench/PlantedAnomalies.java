@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench;
 
-import io.minos.checker.txn.Phenomenon;
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.TxnNotation;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -2,9 +2,9 @@ package io.minos.scenarios.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.txn.Names;
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.Options;
-import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.txn.TxnAnalysis;
 import io.minos.checker.txn.TxnAnomaly;
 import io.minos.checker.txn.TxnReport;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.bench;
 
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.Txns.Outcome;
+import io.minos.checker.history.txn.TxnsBuilder;
 import io.minos.checker.txn.TxnNotation;
-import io.minos.checker.txn.Txns.Outcome;
-import io.minos.checker.txn.Txns;
-import io.minos.checker.txn.TxnsBuilder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

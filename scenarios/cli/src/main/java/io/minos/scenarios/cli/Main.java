@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli;
 
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.output.Artifacts;
-import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.Typos;
+import io.minos.format.output.Artifacts;
+import io.minos.format.output.Secrets;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
 import io.minos.scenarios.cli.internal.check.LevelsCommand;

@@ -2,7 +2,7 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.assertion.AssertionCoverage;
+import io.minos.checker.measure.assertion.AssertionCoverage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

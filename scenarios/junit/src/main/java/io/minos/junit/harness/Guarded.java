@@ -1,7 +1,7 @@
 package io.minos.junit.harness;
 
-import io.minos.checker.internal.output.Artifacts;
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Artifacts;
+import io.minos.format.output.Secrets;
 import io.minos.junit.MinosException;
 import io.minos.scenarios.launch.internal.ClassPath;
 import java.lang.reflect.InvocationTargetException;

@@ -1,7 +1,7 @@
 package io.minos.junit.harness;
 
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Typos;
 import io.minos.junit.Fault;
 import io.minos.junit.MinosException;
 import io.minos.nemesis.cluster.Capability;

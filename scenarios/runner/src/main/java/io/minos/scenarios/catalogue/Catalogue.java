@@ -1,6 +1,6 @@
 package io.minos.scenarios.catalogue;
 
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Typos;
 import io.minos.reports.internal.Resources;
 import io.minos.scenarios.catalogue.internal.Rehearsal;
 import io.minos.scenarios.scenario.Overrides;

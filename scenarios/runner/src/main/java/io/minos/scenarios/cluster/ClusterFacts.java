@@ -1,10 +1,10 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.checker.check.OmittedFields;
-import io.minos.checker.internal.events.EmptiedNodes;
-import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.history.index.EmptiedNodes;
+import io.minos.checker.history.index.RunHeader;
+import io.minos.checker.measure.logs.NodeLogs;
+import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.identity.internal.BuildSource;

@@ -2,8 +2,8 @@ package io.minos.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.nemesis.cluster.LeaderQuery;
 import java.io.Closeable;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.history.index.RunHeader;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.disk.StoppedFiles;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.internal.output.Artifacts;
-import io.minos.checker.internal.profile.LineKind;
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.internal.profile.OlderProfiles;
+import io.minos.checker.check.profile.LineKind;
+import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.OlderProfiles;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.FileWatch;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.FaultKind;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Secrets;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;

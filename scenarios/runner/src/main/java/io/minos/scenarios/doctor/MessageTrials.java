@@ -5,7 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WorkloadAction;
-import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.rule.etcd.EtcdWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Outcome;

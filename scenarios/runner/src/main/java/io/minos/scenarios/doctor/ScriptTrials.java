@@ -1,16 +1,16 @@
 package io.minos.scenarios.doctor;
 
+import io.minos.checker.check.facts.Leases;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LeaseAction.Grant;
 import io.minos.checker.history.LeaseAction.Revoke;
 import io.minos.checker.history.LockAction;
-import io.minos.checker.internal.facts.Leases;
-import io.minos.checker.internal.shape.Shape;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.shape.draw.ScriptDraw;
-import io.minos.checker.internal.shape.draw.ShapedPrefix;
+import io.minos.checker.workload.shape.Shape;
+import io.minos.checker.workload.shape.Shapes;
+import io.minos.checker.workload.shape.draw.ScriptDraw;
+import io.minos.checker.workload.shape.draw.ShapedPrefix;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.draw.internal.Condition;
 import io.minos.scenarios.scenario.internal.Odds;

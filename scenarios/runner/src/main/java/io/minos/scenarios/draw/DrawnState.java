@@ -9,9 +9,9 @@ import static io.minos.nemesis.fault.FaultKind.PARTITION;
 import static io.minos.nemesis.fault.FaultKind.PAUSE;
 import static io.minos.nemesis.fault.FaultKind.TRANSFER_LEADER;
 
-import io.minos.checker.internal.profile.StateCause;
-import io.minos.checker.internal.profile.StateCause.Approach;
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.check.profile.StateCause;
+import io.minos.checker.check.profile.StateCause.Approach;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import java.time.Duration;

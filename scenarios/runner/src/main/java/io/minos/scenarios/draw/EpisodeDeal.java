@@ -1,7 +1,7 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.profile.StateCause.Approach;
+import io.minos.checker.check.profile.StateCause.Approach;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Target;

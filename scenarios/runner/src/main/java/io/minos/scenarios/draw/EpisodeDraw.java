@@ -8,9 +8,9 @@ import static io.minos.nemesis.fault.FaultKind.ROLLING_RESTART;
 import static io.minos.nemesis.fault.FaultKind.SLOW_DISK;
 import static io.minos.nemesis.fault.FaultKind.TRANSFER_LEADER;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.profile.StateCause.Approach;
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.check.profile.StateCause.Approach;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.Aim;

@@ -1,12 +1,12 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.durability.BallastWorkload;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.shape.Shape;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.rule.durability.BallastWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.shape.Shape;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;

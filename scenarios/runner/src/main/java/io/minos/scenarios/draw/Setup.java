@@ -4,7 +4,7 @@ import static io.minos.nemesis.fault.FaultKind.KILL;
 import static io.minos.nemesis.fault.FaultKind.PARTITION;
 import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;

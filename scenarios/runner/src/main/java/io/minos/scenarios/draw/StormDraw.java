@@ -1,8 +1,8 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.durability.BallastWorkload;
-import io.minos.checker.internal.state.GeneralState;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.measure.state.GeneralState;
+import io.minos.checker.rule.durability.BallastWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.profile.StateCause;
+import io.minos.checker.check.profile.StateCause;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
-import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.set.SetWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

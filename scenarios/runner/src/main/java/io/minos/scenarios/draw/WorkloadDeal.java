@@ -1,6 +1,6 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.rule.register.SessionsWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.plan.Plan;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.discovery.WorkloadRegistry;
-import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.register.ReadersWorkload;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.ReadersWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.WorkloadRegistry;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.minos.scenarios.generator;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.workload.UserFailure;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.OperationGenerator.Completion;
+import io.minos.checker.workload.UserFailure;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.generator;
 
-import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.rule.etcd.EtcdWorkload;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.function.Predicate;
 

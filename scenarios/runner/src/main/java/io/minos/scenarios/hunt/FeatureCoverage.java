@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.internal.state.StateReach;
+import io.minos.checker.measure.state.StateReach;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.draw.Feature;
 import java.util.HashMap;

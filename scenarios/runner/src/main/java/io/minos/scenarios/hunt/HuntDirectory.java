@@ -1,8 +1,8 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.Reports;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.internal.assertion.AssertionCoverage;
-import io.minos.checker.internal.state.StateReach;
+import io.minos.checker.measure.assertion.AssertionCoverage;
+import io.minos.checker.measure.state.StateReach;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;

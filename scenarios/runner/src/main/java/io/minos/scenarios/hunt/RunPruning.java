@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.certificate.internal.StoredCertificate;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.certificate.StoredCertificate;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Triage;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.load;
 
-import io.minos.checker.internal.format.Quantities;
+import io.minos.format.Quantities;
 import io.minos.scenarios.scenario.Abort;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.load;
 
-import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.rule.register.SessionsWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import java.time.Duration;

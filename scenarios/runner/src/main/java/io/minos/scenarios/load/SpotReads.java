@@ -2,7 +2,7 @@ package io.minos.scenarios.load;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;

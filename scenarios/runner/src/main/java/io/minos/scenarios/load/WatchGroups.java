@@ -2,7 +2,7 @@ package io.minos.scenarios.load;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.SharedWatchStream;

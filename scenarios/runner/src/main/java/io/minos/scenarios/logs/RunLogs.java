@@ -1,7 +1,7 @@
 package io.minos.scenarios.logs;
 
-import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.logs.StampedLog;
+import io.minos.format.output.Artifacts;
 import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;

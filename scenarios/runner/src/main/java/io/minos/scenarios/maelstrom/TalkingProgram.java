@@ -1,6 +1,6 @@
 package io.minos.scenarios.maelstrom;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.scenarios.assertion.internal.AssertionCollector;

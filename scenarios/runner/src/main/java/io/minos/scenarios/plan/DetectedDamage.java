@@ -2,7 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Guarantees.Damage;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.StoreProgram;

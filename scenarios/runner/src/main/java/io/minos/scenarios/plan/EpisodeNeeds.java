@@ -1,6 +1,6 @@
 package io.minos.scenarios.plan;
 
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.scenario.Scenario;

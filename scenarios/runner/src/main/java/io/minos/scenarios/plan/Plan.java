@@ -2,13 +2,13 @@ package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.history.index.RunHeader;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

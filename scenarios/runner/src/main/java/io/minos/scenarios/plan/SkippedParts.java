@@ -1,7 +1,7 @@
 package io.minos.scenarios.plan;
 
-import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.workload.CompanionWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.plan;
 
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.durability.BallastWorkload;
-import io.minos.checker.internal.etcd.EtcdWorkload;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
+import io.minos.checker.measure.liveness.VanishingWorkload;
+import io.minos.checker.rule.durability.BallastWorkload;
+import io.minos.checker.rule.etcd.EtcdWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.policy;
 
-import io.minos.checker.internal.format.Section;
+import io.minos.format.Section;
 import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.Policy;
 import io.minos.scenarios.policy.internal.PolicyForm;

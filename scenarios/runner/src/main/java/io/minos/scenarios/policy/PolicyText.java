@@ -1,7 +1,7 @@
 package io.minos.scenarios.policy;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.YamlOutput;
+import io.minos.format.Key;
+import io.minos.format.YamlOutput;
 import io.minos.reports.RunFacts;
 import io.minos.reports.gate.Doubt;
 import io.minos.reports.gate.Draft;

@@ -2,10 +2,10 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.events.RecordedFault;
-import io.minos.checker.internal.events.RecordedFault.Stage;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.history.index.RecordedFault;
+import io.minos.checker.history.index.RecordedFault.Stage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.evidence.EnoughEvidence;
-import io.minos.checker.internal.evidence.LoadTally;
-import io.minos.checker.internal.evidence.WorkloadAnswers;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
+import io.minos.checker.measure.evidence.EnoughEvidence;
+import io.minos.checker.measure.evidence.LoadTally;
+import io.minos.checker.measure.evidence.WorkloadAnswers;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;

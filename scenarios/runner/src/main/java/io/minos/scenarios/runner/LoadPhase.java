@@ -1,7 +1,7 @@
 package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.plan.PlannedLoad;
+import io.minos.checker.measure.plan.PlannedLoad;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.HangMonitor;

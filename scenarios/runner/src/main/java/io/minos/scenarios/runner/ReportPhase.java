@@ -1,13 +1,13 @@
 package io.minos.scenarios.runner;
 
-import io.minos.checker.certificate.internal.StoredCertificate;
+import io.minos.checker.certificate.StoredCertificate;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.output.Artifacts;
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.ForeignHistory;

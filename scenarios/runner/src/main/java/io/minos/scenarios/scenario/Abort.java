@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.Quantities;
+import io.minos.format.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.Mapping;
+import io.minos.format.Mapping;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.scenario.internal.ProgramKeys;
 import io.minos.scenarios.store.Backends;

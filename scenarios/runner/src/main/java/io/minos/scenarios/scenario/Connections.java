@@ -1,9 +1,9 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.minos.checker.internal.format.FileValue;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
+import io.minos.format.FileValue;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import java.util.OptionalInt;
 
 /**

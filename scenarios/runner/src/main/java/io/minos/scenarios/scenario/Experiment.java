@@ -1,8 +1,8 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.service.ServiceLimits;
 
 /**
  * What a scenario states before it breaks anything.

@@ -1,14 +1,14 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.service.ServiceLimit;
-import io.minos.checker.internal.service.ServiceLimit.Figure;
-import io.minos.checker.internal.service.ServiceLimits;
+import io.minos.checker.measure.service.ServiceLimit;
+import io.minos.checker.measure.service.ServiceLimit.Figure;
+import io.minos.checker.measure.service.ServiceLimits;
 import io.minos.checker.verdict.Measure;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Quantities;
+import io.minos.format.Section;
+import io.minos.format.Types;
 import io.minos.scenarios.scenario.internal.OutageKeys;
 import java.time.Duration;
 import java.util.List;

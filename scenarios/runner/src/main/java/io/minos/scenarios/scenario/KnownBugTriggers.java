@@ -1,9 +1,9 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.internal.profile.BugDescription;
-import io.minos.checker.internal.profile.StoreProfile;
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.check.profile.BugDescription;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.FileValue;
-import io.minos.checker.internal.format.Mapping;
+import io.minos.format.FileValue;
+import io.minos.format.Mapping;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.scenario.internal.PlacedText;
 import io.minos.scenarios.scenario.internal.ProgramKeys;

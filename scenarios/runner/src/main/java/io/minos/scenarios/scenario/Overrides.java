@@ -1,8 +1,8 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Mapping;
+import io.minos.format.Quantities;
+import io.minos.format.Typos;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;

@@ -13,10 +13,10 @@ import static io.minos.scenarios.scenario.internal.ProgramKeys.TEARDOWN;
 import static io.minos.scenarios.scenario.internal.ProgramKeys.WITHOUT_KEYS;
 import static io.minos.scenarios.scenario.internal.ProgramKeys.keyOf;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.profile.ProfileException;
+import io.minos.checker.check.profile.ProfileException;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Typos;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.internal.shell.ShellScripts;

@@ -3,9 +3,9 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.format.ScalarType;
-import io.minos.checker.internal.format.Types;
+import io.minos.format.Quantities;
+import io.minos.format.ScalarType;
+import io.minos.format.Types;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.YamlTree;
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.YamlTree;
+import io.minos.format.output.Secrets;
 import java.util.function.Supplier;
 
 /** A scenario that cannot be run as written: one line, naming the file, the field and what is allowed. */

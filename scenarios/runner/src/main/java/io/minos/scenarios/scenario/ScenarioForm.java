@@ -1,16 +1,16 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.format.FileValue;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.shape.Shapes;
+import io.minos.format.FileValue;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.RetryPolicy;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.YamlOutput;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.format.YamlOutput;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.service.ServiceLimit;
-import io.minos.checker.internal.service.ServiceLimits;
-import io.minos.checker.internal.state.GeneralState;
-import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.service.ServiceLimit;
+import io.minos.checker.measure.service.ServiceLimits;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.PlannedWorkloads;
+import io.minos.format.Quantities;
+import io.minos.format.Typos;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.Mapping;
+import io.minos.format.Mapping;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.File;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Typos;
 import io.minos.nemesis.process.Placeholders;
 import java.util.ArrayList;
 import java.util.Collection;

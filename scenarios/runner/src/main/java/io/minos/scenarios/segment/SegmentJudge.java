@@ -1,7 +1,7 @@
 package io.minos.scenarios.segment;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.certificate.internal.StoredCertificate;
+import io.minos.checker.certificate.StoredCertificate;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;

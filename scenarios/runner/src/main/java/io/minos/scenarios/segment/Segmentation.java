@@ -2,8 +2,8 @@ package io.minos.scenarios.segment;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;

@@ -1,13 +1,13 @@
 package io.minos.scenarios.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.profile.StoreTerms;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.events.NodeExit;
-import io.minos.checker.internal.logs.NodeLogs;
-import io.minos.checker.internal.profile.StoreTerms;
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.history.index.NodeExit;
+import io.minos.checker.measure.logs.NodeLogs;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impossible;

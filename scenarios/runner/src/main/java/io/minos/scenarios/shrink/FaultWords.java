@@ -1,10 +1,10 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.EvidenceKind;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.events.RecordedFault.Observation;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.EvidenceKind;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.history.index.RecordedFault.Observation;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
 import java.util.Comparator;

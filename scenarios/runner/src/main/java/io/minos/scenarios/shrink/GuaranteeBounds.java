@@ -1,8 +1,8 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.FaultDefinition;

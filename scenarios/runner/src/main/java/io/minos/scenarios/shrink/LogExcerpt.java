@@ -1,12 +1,12 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.check.profile.LineKind;
+import io.minos.checker.check.profile.LogFormat;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.events.NodeExit;
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.logs.DatedEntry;
-import io.minos.checker.internal.profile.LineKind;
-import io.minos.checker.internal.profile.LogFormat;
+import io.minos.checker.history.index.NodeExit;
+import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.logs.DatedEntry;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.internal.logs.DatedEntry;
+import io.minos.checker.measure.logs.DatedEntry;
 import io.minos.reports.Reports;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.minos.scenarios.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.profile.LogClock;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.logs.LogClock;
+import io.minos.checker.history.index.EventIndex;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.check.profile.StateSign;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.profile.StateSign;
-import io.minos.checker.internal.state.GeneralState;
-import io.minos.checker.internal.state.StateVisits;
+import io.minos.checker.measure.state.GeneralState;
+import io.minos.checker.measure.state.StateVisits;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.internal.CrashParameters;
 import io.minos.reports.Reports;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.format.Quantities;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Connections;

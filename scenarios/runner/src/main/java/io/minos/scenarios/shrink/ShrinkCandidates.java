@@ -1,6 +1,6 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;

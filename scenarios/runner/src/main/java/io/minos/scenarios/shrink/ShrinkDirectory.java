@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.origin.Suspects;
+import io.minos.checker.check.origin.Suspects;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.internal.threads.Daemons;

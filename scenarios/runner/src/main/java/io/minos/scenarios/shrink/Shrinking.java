@@ -1,9 +1,9 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.service.AvailabilityCheck;
-import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.measure.service.AvailabilityCheck;
+import io.minos.checker.measure.service.ServiceLimits;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;

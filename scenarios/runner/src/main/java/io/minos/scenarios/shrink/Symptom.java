@@ -1,7 +1,7 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;

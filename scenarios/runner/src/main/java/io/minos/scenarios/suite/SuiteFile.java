@@ -1,6 +1,6 @@
 package io.minos.scenarios.suite;
 
-import io.minos.checker.internal.format.Mapping;
+import io.minos.format.Mapping;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;

@@ -2,8 +2,8 @@ package io.minos.scenarios.suite;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.RecordedRun;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.SimpleStore;

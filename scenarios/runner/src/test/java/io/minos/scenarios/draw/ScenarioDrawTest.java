@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.state.GeneralState;
-import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.known.KnownBugs;
+import io.minos.checker.finding.known.KnownBugs;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.state.GeneralState;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

@@ -3,7 +3,7 @@ package io.minos.scenarios.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

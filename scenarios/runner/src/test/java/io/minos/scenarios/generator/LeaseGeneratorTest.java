@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
-import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.rule.lease.LeaseWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

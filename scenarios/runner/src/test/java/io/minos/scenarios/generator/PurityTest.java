@@ -23,16 +23,16 @@ class PurityTest {
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(PACKAGES);
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of(STORM, "io.minos.scenarios.load", "io.minos.checker.internal",
-                    "io.minos.checker.txn.internal.check")).toList())
+            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of(STORM, "io.minos.scenarios.load", "io.minos.checker.rule",
+                    "io.minos.checker.measure", "io.minos.checker.workload.shape")).toList())
             .that(DescribedPredicate.describe("are the runner's, or generators of workloads",
                     type -> type.getName().startsWith("io.minos.scenarios.") || type.isAssignableTo(OperationGenerator.class)));
 
     @Test
     void generators_know_values_and_operations_only() {
         classes().should().onlyDependOnClassesThat().resideInAnyPackage(
-                "io.minos.scenarios.generator..", "io.minos.scenarios.etcd.internal..", "io.minos.checker.internal.etcd",
-                "io.minos.checker.internal.workload", "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
+                "io.minos.scenarios.generator..", "io.minos.scenarios.etcd.internal..", "io.minos.checker.rule.etcd",
+                "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
                 "java.nio.charset", "java.time", "java.util.concurrent", // informers wait for futures, through their driver
                 "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "io.minos.checker.workload",
                 "java.lang..", "java.util", "java.util.function",
@@ -43,7 +43,7 @@ class PurityTest {
     @Test
     void a_storm_knows_the_descriptions_of_faults_and_no_cluster() {
         classes().that().resideInAPackage(STORM).should().onlyDependOnClassesThat(resideInAnyPackage(STORM,
-                "io.minos.scenarios.scenario.internal", "io.minos.checker.internal.events", "java.time", "java.lang..",
+                "io.minos.scenarios.scenario.internal", "io.minos.checker.history.index", "java.time", "java.lang..",
                 "java.util", "java.util.function", "java.util.random", "java.util.stream", "org.jspecify.annotations")
                 .or(nameMatching(".*[.](FaultSpec|FaultKind|Target|Trigger|DrawRule|FaultDefinition|MajorityHeal.OpenFault)"
                         + "([$].*)?"))).check(DECISIONS);

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.measure.assertion.AssertionCoverage;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;

@@ -2,7 +2,7 @@ package io.minos.scenarios.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.state.StateReach;
+import io.minos.checker.measure.state.StateReach;
 import io.minos.scenarios.draw.Feature;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.minos.scenarios.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.facts.ServiceErrors;
+import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
 import java.util.Optional;

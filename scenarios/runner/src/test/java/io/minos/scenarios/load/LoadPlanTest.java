@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.workload.Magnitudes;
-import io.minos.checker.internal.workload.register.ReadersWorkload;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
-import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.rule.register.ReadersWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.register.SessionsWorkload;
+import io.minos.checker.workload.Magnitudes;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;

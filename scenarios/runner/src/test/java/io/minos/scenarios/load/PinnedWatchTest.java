@@ -2,7 +2,7 @@ package io.minos.scenarios.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSpec;
 import java.time.Duration;

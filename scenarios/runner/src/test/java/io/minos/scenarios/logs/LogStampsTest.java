@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.profile.LogClock;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.events.ExitFacts;
-import io.minos.checker.internal.events.NodeExit;
-import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.history.index.ExitFacts;
+import io.minos.checker.history.index.NodeExit;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.logs.LogClock;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.logs.internal.LogStamper;

@@ -9,7 +9,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.events.ExitFacts;
+import io.minos.checker.history.index.ExitFacts;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.CallError;

@@ -13,7 +13,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Seen;
-import io.minos.checker.internal.events.RunEnd;
+import io.minos.checker.history.index.RunEnd;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;

@@ -15,7 +15,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.SegmentEnd;
-import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.state.PlayedRound;
+import io.minos.checker.history.index.PlayedRound;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;

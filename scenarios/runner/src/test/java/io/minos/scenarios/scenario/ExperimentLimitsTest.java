@@ -3,8 +3,8 @@ package io.minos.scenarios.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.internal.service.ServiceLimit;
-import io.minos.checker.internal.service.ServiceLimits;
+import io.minos.checker.measure.service.ServiceLimit;
+import io.minos.checker.measure.service.ServiceLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package io.minos.scenarios.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.workload.set.SetWorkload;
+import io.minos.checker.rule.set.SetWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;

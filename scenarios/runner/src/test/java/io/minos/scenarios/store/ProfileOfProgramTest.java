@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.sim;
 
-import io.minos.checker.internal.discovery.WorkloadRegistry;
-import io.minos.checker.internal.etcd.EtcdWorkload;
-import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.rule.etcd.EtcdWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.WorkloadRegistry;
 import io.minos.node.sim.Randomness;
 import io.minos.scenarios.draw.Dice;
 import io.minos.scenarios.sim.Swarm.Focus;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.sim;
 
-import io.minos.checker.internal.workload.register.SessionsWorkload;
+import io.minos.checker.rule.register.SessionsWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.sim;
 
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.format.Quantities;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Components;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.sim;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;

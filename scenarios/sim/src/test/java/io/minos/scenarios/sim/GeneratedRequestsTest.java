@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.verdict.ApiCoverage;
+import io.minos.checker.workload.CompanionWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.Endpoint;

@@ -9,12 +9,12 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.register.ReadersWorkload;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
-import io.minos.checker.internal.workload.register.SessionsWorkload;
-import io.minos.checker.internal.workload.set.SetWorkload;
-import io.minos.checker.txn.internal.check.TxnWorkload;
+import io.minos.checker.rule.register.ReadersWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.register.SessionsWorkload;
+import io.minos.checker.rule.set.SetWorkload;
+import io.minos.checker.rule.txn.TxnWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.WorldOptions;
@@ -152,7 +152,7 @@ class SimulatedRunTest {
         "false, io.minos.node.Invariants io.minos.node.sim.Agenda io.minos.scenarios.sim.SimulatedRun",
         "false, io.minos.node.mvcc.Store io.minos.node.sim.promise.ReadPromise io.minos.node.sim.Life",
         "false, io.minos.node.raft.Membership io.minos.scenarios.sim.Survivors",
-        "false, io.minos.checker.internal.durability.Durability io.minos.scenarios.sim.HistoryChecks"})
+        "false, io.minos.checker.rule.durability.Durability io.minos.scenarios.sim.HistoryChecks"})
     void a_crash_is_the_nodes_if_its_code_threw_while_a_member_ran_it(boolean ofNode, String classes) {
         RuntimeException crash = new IllegalStateException();
         crash.setStackTrace(Stream.of(classes.split(" ")).map(type -> new StackTraceElement(type, "run", null, 1)).toArray(StackTraceElement[]::new));

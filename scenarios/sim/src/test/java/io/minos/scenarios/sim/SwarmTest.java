@@ -2,8 +2,8 @@ package io.minos.scenarios.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.lease.LeaseWorkload;
-import io.minos.checker.internal.lease.LockWorkload;
+import io.minos.checker.rule.lease.LeaseWorkload;
+import io.minos.checker.rule.lease.LockWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;

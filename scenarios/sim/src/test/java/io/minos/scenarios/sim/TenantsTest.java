@@ -3,7 +3,7 @@ package io.minos.scenarios.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;

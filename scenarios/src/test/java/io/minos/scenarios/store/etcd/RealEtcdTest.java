@@ -2,10 +2,10 @@ package io.minos.scenarios.store.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.finding.known.KnownBugs;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.known.KnownBugs;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -3,8 +3,8 @@ package io.minos.scenarios.store.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
-import io.minos.checker.internal.logs.RaftLog;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.measure.logs.RaftLog;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.node.raft.HardState;
 import io.minos.node.raft.Membership;

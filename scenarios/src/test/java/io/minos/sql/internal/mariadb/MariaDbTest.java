@@ -3,8 +3,8 @@ package io.minos.sql.internal.mariadb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.ScenarioRun;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
-import io.minos.checker.internal.response.Responses;
+import io.minos.checker.rule.response.Responses;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.store;
 
-import io.minos.checker.internal.profile.ProfileException;
+import io.minos.checker.check.profile.ProfileException;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench.cli;
 
-import io.minos.checker.known.KnownBugs;
+import io.minos.checker.finding.known.KnownBugs;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.bench.detection.DetectionBench;
 import io.minos.scenarios.bench.detection.DetectionPlan;

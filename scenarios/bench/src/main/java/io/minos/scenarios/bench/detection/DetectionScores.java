@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench.detection;
 
-import io.minos.checker.internal.logs.RaftLog;
+import io.minos.checker.measure.logs.RaftLog;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench.detection;
 
-import io.minos.checker.known.KnownBugs;
+import io.minos.checker.finding.known.KnownBugs;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;

@@ -1,11 +1,11 @@
 package io.minos.scenarios.bench.detection;
 
+import io.minos.checker.finding.known.Circumstances;
+import io.minos.checker.finding.known.KnownBugs;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.known.Circumstances;
-import io.minos.checker.known.KnownBugs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;

@@ -2,8 +2,8 @@ package io.minos.scenarios.bench.grpc;
 
 import io.grpc.ManagedChannel;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.format.Quantities;
 import io.minos.scenarios.bench.Round;
 import io.minos.scenarios.bench.Rounds;
 import io.minos.scenarios.cluster.ClusterSpec;

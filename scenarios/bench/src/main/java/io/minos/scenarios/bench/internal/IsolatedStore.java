@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.internal;
 
+import io.minos.checker.history.txn.Txns;
 import io.minos.checker.txn.ConsistencyModel;
-import io.minos.checker.txn.Txns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

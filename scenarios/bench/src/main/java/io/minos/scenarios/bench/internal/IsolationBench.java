@@ -2,12 +2,12 @@ package io.minos.scenarios.bench.internal;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.minos.checker.history.History;
+import io.minos.checker.history.txn.Names;
+import io.minos.checker.history.txn.Txns;
+import io.minos.checker.history.txn.TxnsBuilder;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.rule.txn.TxnsCheck;
 import io.minos.checker.txn.ConsistencyModel;
-import io.minos.checker.txn.Names;
-import io.minos.checker.txn.Txns;
-import io.minos.checker.txn.TxnsBuilder;
-import io.minos.checker.txn.internal.check.TxnsCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.bench.internal.IsolatedStore.Kind;

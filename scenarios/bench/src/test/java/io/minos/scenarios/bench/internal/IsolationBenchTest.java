@@ -2,8 +2,8 @@ package io.minos.scenarios.bench.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.interop.HistoryFile;
-import io.minos.checker.interop.Recorded;
+import io.minos.checker.history.imported.HistoryFile;
+import io.minos.checker.history.imported.Recorded;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.scenarios.bench.internal.IsolatedStore.Kind;
 import java.io.IOException;

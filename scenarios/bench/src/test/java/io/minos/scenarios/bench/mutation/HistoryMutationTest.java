@@ -16,7 +16,7 @@ import io.minos.checker.history.ObjectAction.Row;
 import io.minos.checker.history.ObjectAction.RowOp;
 import io.minos.checker.history.ObjectAction.Rows;
 import io.minos.checker.history.WatchStream;
-import io.minos.checker.internal.workload.predicate.PredicateWorkload;
+import io.minos.checker.rule.predicate.PredicateWorkload;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.nemesis.fault.FaultKind;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal;
 
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.console.internal.RunLine;

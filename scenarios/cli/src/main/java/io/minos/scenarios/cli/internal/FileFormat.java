@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal;
 
-import io.minos.checker.internal.format.FormatSchema;
-import io.minos.checker.internal.format.Section;
+import io.minos.format.FormatSchema;
+import io.minos.format.Section;
 import io.minos.scenarios.baseline.internal.BaselineFile;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.policy.internal.PolicyForm;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.assertion.AssertionNote;
+import io.minos.checker.measure.assertion.AssertionNote;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

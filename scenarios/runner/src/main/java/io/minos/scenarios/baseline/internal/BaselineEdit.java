@@ -1,8 +1,8 @@
 package io.minos.scenarios.baseline.internal;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.YamlOutput;
+import io.minos.format.Key;
+import io.minos.format.YamlOutput;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.minos.scenarios.baseline.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
-import io.minos.checker.internal.format.YamlOutput;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
+import io.minos.format.YamlOutput;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.scenario.ScenarioException;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster.internal;
 
-import io.minos.checker.internal.liveness.ResourceSample;
+import io.minos.checker.measure.liveness.ResourceSample;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.scenarios.store.internal.Diagnostics;
 import io.minos.scenarios.store.internal.NodeQuery;

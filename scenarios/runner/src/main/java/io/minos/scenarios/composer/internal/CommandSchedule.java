@@ -1,7 +1,7 @@
 package io.minos.scenarios.composer.internal;
 
-import io.minos.checker.internal.assertion.CommandRole;
-import io.minos.checker.internal.assertion.TestTemplate;
+import io.minos.checker.measure.assertion.CommandRole;
+import io.minos.checker.measure.assertion.TestTemplate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.composer.internal;
 
-import io.minos.checker.internal.assertion.CommandRole;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.assertion.TestTemplate;
+import io.minos.checker.measure.assertion.CommandRole;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
+import io.minos.checker.measure.assertion.TestTemplate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

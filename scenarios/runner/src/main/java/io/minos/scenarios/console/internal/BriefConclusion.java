@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import io.minos.checker.internal.plan.PlanAccount;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.measure.plan.PlanAccount;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.console.internal;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.process.DescriptorLimit;
 import io.minos.scenarios.process.internal.GracePeriod;

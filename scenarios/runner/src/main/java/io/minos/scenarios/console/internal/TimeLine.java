@@ -1,7 +1,7 @@
 package io.minos.scenarios.console.internal;
 
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.format.Quantities;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.container.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Typos;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.container.internal;
 
-import io.minos.checker.internal.format.Mapping;
+import io.minos.format.Mapping;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.draw.internal;
 
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.measure.state.GeneralState;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;

@@ -1,16 +1,16 @@
 package io.minos.scenarios.draw.internal;
 
+import io.minos.checker.check.profile.StateSign;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.RecordedFault;
-import io.minos.checker.internal.liveness.LivenessNotes;
-import io.minos.checker.internal.profile.StateSign;
-import io.minos.checker.internal.profile.StoreProfile;
-import io.minos.checker.internal.state.PlayedRound;
-import io.minos.checker.internal.state.StateVisits;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.PlayedRound;
+import io.minos.checker.history.index.RecordedFault;
+import io.minos.checker.measure.liveness.LivenessNotes;
+import io.minos.checker.measure.state.StateVisits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

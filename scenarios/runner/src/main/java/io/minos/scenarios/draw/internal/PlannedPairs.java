@@ -1,6 +1,6 @@
 package io.minos.scenarios.draw.internal;
 
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.Episode;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.format.Quantities;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.FailureLog;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.format.Quantities;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.internal.Deadline;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.format.Typos;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.format.Typos;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;

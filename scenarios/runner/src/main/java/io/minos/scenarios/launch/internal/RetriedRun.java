@@ -1,6 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;

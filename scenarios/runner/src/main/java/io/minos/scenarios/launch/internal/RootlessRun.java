@@ -1,8 +1,8 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.format.output.Secrets;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;

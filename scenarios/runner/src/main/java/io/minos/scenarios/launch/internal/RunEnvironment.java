@@ -1,6 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Typos;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.installation.Launcher;

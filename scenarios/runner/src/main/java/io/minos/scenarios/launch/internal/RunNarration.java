@@ -1,9 +1,9 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.Quantities;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.baseline.internal.BaselineReports;
 import io.minos.scenarios.console.internal.Conclusion;

@@ -2,8 +2,8 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

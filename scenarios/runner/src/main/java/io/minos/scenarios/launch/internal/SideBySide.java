@@ -1,8 +1,8 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.cluster.internal.FreeProcessors;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.liveness.internal;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.liveness.LivenessNotes;
-import io.minos.checker.internal.liveness.ResourceSample;
-import io.minos.checker.internal.liveness.ResourceTrend;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.liveness.LivenessNotes;
+import io.minos.checker.measure.liveness.ResourceSample;
+import io.minos.checker.measure.liveness.ResourceTrend;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.fault.FaultSpec;

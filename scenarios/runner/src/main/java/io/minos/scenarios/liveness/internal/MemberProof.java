@@ -2,11 +2,11 @@ package io.minos.scenarios.liveness.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.events.RecordedFault;
-import io.minos.checker.internal.events.RunHeader;
-import io.minos.checker.internal.liveness.MemberTrial;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.history.index.RecordedFault;
+import io.minos.checker.history.index.RunHeader;
+import io.minos.checker.measure.liveness.MemberTrial;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.store.internal.ProgramProfile;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.liveness.internal;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

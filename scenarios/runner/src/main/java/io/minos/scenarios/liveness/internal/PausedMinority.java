@@ -2,8 +2,8 @@ package io.minos.scenarios.liveness.internal;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.liveness.MemberTrial;
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.MemberTrial;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.liveness.internal;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.events.RecordedFault;
-import io.minos.checker.internal.liveness.LivenessNotes;
-import io.minos.checker.internal.liveness.StallMemory;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.history.index.RecordedFault;
+import io.minos.checker.measure.liveness.LivenessNotes;
+import io.minos.checker.measure.liveness.StallMemory;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;

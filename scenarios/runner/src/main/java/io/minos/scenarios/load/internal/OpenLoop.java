@@ -1,7 +1,7 @@
 package io.minos.scenarios.load.internal;
 
 import io.minos.checker.history.Effects;
-import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.ArrivalAccount;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.logs.internal;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.logs.Clue;
+import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.logs.Clue;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.reports.internal.finding.ClueText;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.logs.internal;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.logs.RunLogs;
 import java.io.IOException;

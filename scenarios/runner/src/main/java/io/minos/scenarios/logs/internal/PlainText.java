@@ -1,6 +1,6 @@
 package io.minos.scenarios.logs.internal;
 
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Secrets;
 import io.minos.reports.plot.Markup;
 import java.io.PrintWriter;
 import java.util.Arrays;

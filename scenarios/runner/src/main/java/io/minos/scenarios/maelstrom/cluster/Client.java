@@ -1,8 +1,8 @@
 package io.minos.scenarios.maelstrom.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Datum;
 import io.minos.checker.history.Event;
-import io.minos.checker.model.named.Datum;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.network.Caller;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.maelstrom.cluster;
 
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.format.YamlOutput;
+import io.minos.format.Mapping;
+import io.minos.format.Quantities;
+import io.minos.format.YamlOutput;
 import io.minos.scenarios.maelstrom.network.Weather;
 import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;

@@ -3,7 +3,7 @@ package io.minos.scenarios.maelstrom.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.judge.MaelstromChecks;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultSpec;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.maelstrom.network;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.interop.HeapLimit;
+import io.minos.checker.history.imported.HeapLimit;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.Message;

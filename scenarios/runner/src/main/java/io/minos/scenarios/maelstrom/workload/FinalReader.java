@@ -1,6 +1,6 @@
 package io.minos.scenarios.maelstrom.workload;
 
-import io.minos.checker.model.named.Datum;
+import io.minos.checker.history.Datum;
 import java.util.Optional;
 
 /** The final reads of one node. For one thread. */

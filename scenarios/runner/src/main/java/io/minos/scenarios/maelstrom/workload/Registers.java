@@ -1,7 +1,7 @@
 package io.minos.scenarios.maelstrom.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.model.named.Datum;
+import io.minos.checker.history.Datum;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.minos.scenarios.maelstrom.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.model.named.Datum;
+import io.minos.checker.history.Datum;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import java.util.Set;
 import java.util.function.Function;

@@ -1,13 +1,13 @@
 package io.minos.scenarios.policy.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.client.coverage.CoverageRows;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.Typos;
+import io.minos.format.ValueType;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.gate.CoverageDemand;
 import java.util.Arrays;

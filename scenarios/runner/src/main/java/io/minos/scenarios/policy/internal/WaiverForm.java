@@ -1,12 +1,12 @@
 package io.minos.scenarios.policy.internal;
 
-import io.minos.checker.internal.format.FileValue;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.format.FileValue;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import io.minos.reports.gate.Doubt;
 import io.minos.reports.gate.Policy.Waiver;
 import io.minos.reports.internal.finding.Baseline;

@@ -2,8 +2,8 @@ package io.minos.scenarios.runner.internal;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.Judge;
-import io.minos.checker.knossos.Knossos;
 import io.minos.checker.linear.Engine;
+import io.minos.checker.linear.knossos.Knossos;
 import io.minos.reports.internal.NextCommands;
 import java.io.File;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.ArrivalAccount;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.load.internal.Attempt;

@@ -2,11 +2,11 @@ package io.minos.scenarios.runner.internal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.profile.StoreProfile;
-import io.minos.checker.internal.revision.Compactions;
-import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.rule.revision.Compactions;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.files.Sha256;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal;
 
-import io.minos.checker.internal.format.YamlOutput;
+import io.minos.format.YamlOutput;
 import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;

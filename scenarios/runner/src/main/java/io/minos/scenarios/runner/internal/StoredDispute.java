@@ -2,7 +2,7 @@ package io.minos.scenarios.runner.internal;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.format.Key;
+import io.minos.format.Key;
 
 /** How a cluster differs from one of equal servers. Each is a key of {@code cluster} that is false by default. */
 public enum ClusterTrait {

@@ -1,9 +1,9 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
 import java.util.List;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
 import io.minos.checker.verdict.Measure;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

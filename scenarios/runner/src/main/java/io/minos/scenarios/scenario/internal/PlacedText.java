@@ -1,8 +1,8 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.format.FileValue;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
+import io.minos.format.FileValue;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import java.util.Map;
 
 /** A text in a file that can be parsed only later, such as a command whose placeholders depend on other keys. */

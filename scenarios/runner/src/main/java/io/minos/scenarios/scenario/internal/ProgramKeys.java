@@ -1,12 +1,12 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.format.ValueType;
-import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.workload.shape.Shapes;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.Typos;
+import io.minos.format.ValueType;
 import io.minos.nemesis.fault.OperatorAction;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.format.Types;
+import io.minos.format.Types;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario.internal;
 
-import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.nemesis.internal.crash.CrashState;
 import java.util.LinkedHashMap;
 import java.util.List;

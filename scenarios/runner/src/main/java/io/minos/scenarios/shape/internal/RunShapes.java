@@ -1,15 +1,15 @@
 package io.minos.scenarios.shape.internal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.internal.durability.BallastWorkload;
-import io.minos.checker.internal.lease.LeaseWorkload;
-import io.minos.checker.internal.lease.LockWorkload;
-import io.minos.checker.internal.shape.Shape;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.shape.draw.ShapedWorkload;
-import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.counter.CounterWorkload;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.counter.CounterWorkload;
+import io.minos.checker.rule.durability.BallastWorkload;
+import io.minos.checker.rule.lease.LeaseWorkload;
+import io.minos.checker.rule.lease.LockWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
+import io.minos.checker.workload.shape.Shape;
+import io.minos.checker.workload.shape.Shapes;
+import io.minos.checker.workload.shape.draw.ShapedWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.reports.Caveats;

@@ -1,17 +1,17 @@
 package io.minos.scenarios.shape.internal;
 
+import io.minos.checker.check.facts.Leases;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
-import io.minos.checker.internal.facts.Leases;
-import io.minos.checker.internal.lease.LeaseWorkload;
-import io.minos.checker.internal.lease.LockWorkload;
-import io.minos.checker.internal.shape.Shape;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.shape.draw.RequestScript;
-import io.minos.checker.internal.shape.draw.ScriptDraw;
-import io.minos.checker.internal.shape.draw.ShapedPrefix;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.lease.LeaseWorkload;
+import io.minos.checker.rule.lease.LockWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.workload.shape.Shape;
+import io.minos.checker.workload.shape.Shapes;
+import io.minos.checker.workload.shape.draw.RequestScript;
+import io.minos.checker.workload.shape.draw.ScriptDraw;
+import io.minos.checker.workload.shape.draw.ShapedPrefix;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.shape.internal;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.shape.draw.ShapeDraw;
-import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.workload.shape.Shapes;
+import io.minos.checker.workload.shape.draw.ShapeDraw;
+import io.minos.checker.workload.shape.draw.ShapedWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.internal.EncodedStore;
 import io.minos.client.operation.Answer;

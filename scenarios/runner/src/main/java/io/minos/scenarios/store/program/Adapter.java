@@ -2,7 +2,7 @@ package io.minos.scenarios.store.program;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.response.Responses;
+import io.minos.checker.rule.response.Responses;
 import io.minos.client.CallError;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.ProcFs;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.response.Responses;
+import io.minos.checker.rule.response.Responses;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;

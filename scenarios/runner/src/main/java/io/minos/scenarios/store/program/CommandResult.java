@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.program;
 
-import io.minos.checker.internal.format.Quantities;
+import io.minos.format.Quantities;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;

@@ -2,10 +2,10 @@ package io.minos.scenarios.store.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.ArgumentDraw;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.internal.ArgumentDraw;
-import io.minos.checker.history.internal.CustomJson;
-import io.minos.checker.internal.custom.JepsenTerms;
+import io.minos.checker.history.CustomJson;
+import io.minos.checker.judge.custom.JepsenTerms;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import java.util.Map;

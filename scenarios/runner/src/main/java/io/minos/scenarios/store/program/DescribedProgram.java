@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.identity.internal.BuildSource;

@@ -2,12 +2,12 @@ package io.minos.scenarios.store.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.facts.Leases;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Seen;
-import io.minos.checker.internal.facts.Leases;
 import io.minos.client.CallError;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;

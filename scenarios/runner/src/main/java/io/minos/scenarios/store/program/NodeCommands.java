@@ -1,8 +1,8 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.output.Artifacts;
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Artifacts;
+import io.minos.format.output.Secrets;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.Programs;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.program;
 
-import io.minos.checker.internal.profile.ProfileException;
+import io.minos.checker.check.profile.ProfileException;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.container.internal.ComposeSection;

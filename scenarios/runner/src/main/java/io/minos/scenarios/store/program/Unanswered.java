@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.program;
 
-import io.minos.checker.internal.response.Responses;
+import io.minos.checker.rule.response.Responses;
 import io.minos.client.CallError;
 
 /** A request had no answer, or an error for one. */

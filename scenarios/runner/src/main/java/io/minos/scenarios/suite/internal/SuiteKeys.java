@@ -1,12 +1,12 @@
 package io.minos.scenarios.suite.internal;
 
-import io.minos.checker.internal.format.FileValue;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.format.ValueType;
+import io.minos.format.FileValue;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.Typos;
+import io.minos.format.ValueType;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;

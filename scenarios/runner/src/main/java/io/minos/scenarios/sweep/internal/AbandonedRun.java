@@ -2,7 +2,7 @@ package io.minos.scenarios.sweep.internal;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.history.index.RunHeader;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;

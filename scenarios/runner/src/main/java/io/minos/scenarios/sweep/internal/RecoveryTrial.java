@@ -2,14 +2,14 @@ package io.minos.scenarios.sweep.internal;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.events.RunEnd;
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.history.index.RunEnd;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.crash.DiskJournal;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;

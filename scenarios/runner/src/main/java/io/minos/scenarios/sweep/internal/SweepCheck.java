@@ -1,10 +1,10 @@
 package io.minos.scenarios.sweep.internal;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.assertion.AssertionCheck;
-import io.minos.checker.internal.evidence.EnoughEvidence;
-import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.measure.assertion.AssertionCheck;
+import io.minos.checker.measure.evidence.EnoughEvidence;
+import io.minos.checker.measure.evidence.FaultsEffective;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;

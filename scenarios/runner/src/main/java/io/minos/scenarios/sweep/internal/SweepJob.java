@@ -1,6 +1,6 @@
 package io.minos.scenarios.sweep.internal;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;

@@ -1,17 +1,17 @@
 package io.minos.scenarios.workload.internal;
 
+import io.minos.checker.history.ArgumentDraw;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.internal.ArgumentDraw;
-import io.minos.checker.internal.discovery.WorkloadRegistry;
-import io.minos.checker.internal.workload.Meaning;
-import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.Generators;
+import io.minos.checker.workload.Meaning;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.Specification;
+import io.minos.checker.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.WorkloadRegistry;
 import io.minos.scenarios.store.Executables;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.history.CustomJson;
 import io.minos.checker.workload.NondeterministicModel;
 import io.minos.scenarios.maelstrom.TalkingProgram;
 import java.io.Closeable;

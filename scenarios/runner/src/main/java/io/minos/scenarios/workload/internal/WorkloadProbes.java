@@ -1,13 +1,13 @@
 package io.minos.scenarios.workload.internal;
 
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.internal.workload.UserFailure;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.OperationGenerator.Completion;
 import io.minos.checker.workload.OperationGenerator.Context;
 import io.minos.checker.workload.OperationGenerator.Step;
+import io.minos.checker.workload.UserFailure;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.Operation;
 import java.util.LinkedHashMap;

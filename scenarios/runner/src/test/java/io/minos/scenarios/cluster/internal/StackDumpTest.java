@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.internal.logs.ThreadDump;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.measure.logs.ThreadDump;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.DefaultSignals;
 import io.minos.nemesis.process.Host;

@@ -2,7 +2,7 @@ package io.minos.scenarios.composer.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.assertion.TestTemplate;
+import io.minos.checker.measure.assertion.TestTemplate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

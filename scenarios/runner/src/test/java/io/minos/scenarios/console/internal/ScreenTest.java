@@ -3,7 +3,7 @@ package io.minos.scenarios.console.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.judge.Judge;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;

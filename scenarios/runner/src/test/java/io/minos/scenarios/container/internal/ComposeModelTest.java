@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Secrets;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -3,7 +3,7 @@ package io.minos.scenarios.load.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
-import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.ArrivalAccount;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

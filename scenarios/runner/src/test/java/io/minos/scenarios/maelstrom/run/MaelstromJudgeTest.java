@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.events.RunEnd;
+import io.minos.checker.history.index.RunEnd;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.verdict.Judgement;

@@ -6,7 +6,7 @@ import io.minos.checker.history.Effects;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

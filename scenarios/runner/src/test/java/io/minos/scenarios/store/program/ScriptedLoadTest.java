@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

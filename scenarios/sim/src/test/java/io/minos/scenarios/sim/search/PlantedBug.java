@@ -1,9 +1,9 @@
 package io.minos.scenarios.sim.search;
 
-import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
-import io.minos.checker.internal.workload.set.SetWorkload;
-import io.minos.checker.txn.internal.check.TxnWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.set.SetWorkload;
+import io.minos.checker.rule.txn.TxnWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;

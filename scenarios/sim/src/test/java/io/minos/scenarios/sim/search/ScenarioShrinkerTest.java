@@ -3,7 +3,7 @@ package io.minos.scenarios.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.txn.internal.check.TxnWorkload;
+import io.minos.checker.rule.txn.TxnWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;

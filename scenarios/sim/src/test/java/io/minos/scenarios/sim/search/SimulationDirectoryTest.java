@@ -3,10 +3,10 @@ package io.minos.scenarios.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.checker.internal.watch.WatchWorkload;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
-import io.minos.checker.internal.workload.set.SetWorkload;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.rule.set.SetWorkload;
+import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

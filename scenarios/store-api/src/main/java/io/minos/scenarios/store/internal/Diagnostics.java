@@ -1,12 +1,12 @@
 package io.minos.scenarios.store.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.liveness.ResourceSample;
-import io.minos.checker.internal.profile.ProfileException;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.ProfileException;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.measure.liveness.ResourceSample;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.store.internal;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.Typos;
-import io.minos.checker.internal.format.ValueType;
+import io.minos.checker.history.index.FaultTrait;
+import io.minos.format.Types;
+import io.minos.format.Typos;
+import io.minos.format.ValueType;
 import io.minos.nemesis.fault.FaultKind;
 import java.util.List;
 import java.util.Optional;

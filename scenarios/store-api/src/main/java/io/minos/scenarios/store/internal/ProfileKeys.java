@@ -1,14 +1,14 @@
 package io.minos.scenarios.store.internal;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.format.ValueType;
-import io.minos.checker.internal.profile.ProfileTypes;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.ProfileTypes;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
+import io.minos.format.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

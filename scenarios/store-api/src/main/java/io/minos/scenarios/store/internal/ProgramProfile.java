@@ -1,11 +1,11 @@
 package io.minos.scenarios.store.internal;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.profile.BugDescription;
-import io.minos.checker.internal.profile.OlderProfiles;
-import io.minos.checker.internal.profile.ProfileException;
-import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.check.profile.BugDescription;
+import io.minos.checker.check.profile.OlderProfiles;
+import io.minos.checker.check.profile.ProfileException;
+import io.minos.checker.check.profile.StoreProfile;
+import io.minos.format.Mapping;
 import java.net.URL;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Seen;
-import io.minos.checker.internal.shape.ArgumentMap;
+import io.minos.checker.workload.shape.ArgumentMap;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.internal.EncodedStore;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.store.internal;
 
-import io.minos.checker.internal.format.Key;
-import io.minos.checker.internal.format.Mapping;
-import io.minos.checker.internal.format.Section;
-import io.minos.checker.internal.format.Types;
-import io.minos.checker.internal.profile.ProfileTypes;
+import io.minos.checker.check.profile.ProfileTypes;
+import io.minos.format.Key;
+import io.minos.format.Mapping;
+import io.minos.format.Section;
+import io.minos.format.Types;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

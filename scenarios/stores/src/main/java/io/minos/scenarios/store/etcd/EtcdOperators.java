@@ -2,7 +2,7 @@ package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
 import io.minos.checker.history.Action;
-import io.minos.checker.internal.revision.Compactions;
+import io.minos.checker.rule.revision.Compactions;
 import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;

@@ -2,7 +2,7 @@ package io.minos.scenarios.store.kubernetes;
 
 import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
-import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;

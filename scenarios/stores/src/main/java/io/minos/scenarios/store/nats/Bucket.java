@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.nats;
 
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
 import io.minos.scenarios.store.PrefixWatch;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.nats;
 
 import io.minos.checker.history.Kv;
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import io.nats.client.api.KeyValueEntry;
 import io.nats.client.api.KeyValueOperation;
 import java.util.regex.Matcher;

@@ -2,7 +2,7 @@ package io.minos.scenarios.store.nats;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
 import io.nats.client.Message;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.store.redis;
 
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -5,7 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Seen;
-import io.minos.checker.internal.shape.RawBytes;
+import io.minos.checker.workload.shape.RawBytes;
 import io.minos.client.operation.Answer;
 import java.util.ArrayList;
 import java.util.Collection;

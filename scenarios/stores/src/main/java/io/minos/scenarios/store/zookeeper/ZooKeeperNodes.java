@@ -2,7 +2,7 @@ package io.minos.scenarios.store.zookeeper;
 
 import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
-import io.minos.checker.internal.lease.LeaseCheck;
+import io.minos.checker.rule.lease.LeaseCheck;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.internal.arrivals;
 
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.ArrivalAccount;
+import io.minos.format.Quantities;
 import io.minos.scenarios.bench.Rounds;
 import io.minos.scenarios.runner.DriverSession;
 import io.minos.scenarios.scenario.Scenario;

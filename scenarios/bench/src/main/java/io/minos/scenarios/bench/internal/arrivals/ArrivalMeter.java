@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.internal.arrivals;
 
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.ArrivalAccount;
 import org.HdrHistogram.Histogram;
 
 /** Measures an open-loop load by the events of its history, and not by what the load says of itself. Thread-safe. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.checker.measure.plan.ArrivalAccount;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli.internal.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.minos.checker.interop.Format;
-import io.minos.checker.interop.Recording;
-import io.minos.checker.linear.internal.check.CrossCheck;
+import io.minos.checker.history.imported.Format;
+import io.minos.checker.history.imported.Recording;
+import io.minos.checker.rule.linear.CrossCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

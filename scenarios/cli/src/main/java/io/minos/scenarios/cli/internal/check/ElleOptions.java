@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal.check;
 
+import io.minos.checker.model.Phenomenon;
 import io.minos.checker.txn.ConsistencyModel;
-import io.minos.checker.txn.Phenomenon;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.minos.scenarios.cli.internal.check;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
-import io.minos.checker.knossos.Knossos;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
-import io.minos.checker.linear.Span;
 import io.minos.checker.linear.Wgl;
 import io.minos.checker.linear.justintime.JustInTime;
+import io.minos.checker.linear.knossos.Knossos;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.Span;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;

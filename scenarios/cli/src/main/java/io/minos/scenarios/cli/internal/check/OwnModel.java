@@ -2,10 +2,10 @@ package io.minos.scenarios.cli.internal.check;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.custom.CustomChecks;
-import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.judge.custom.CustomChecks;
 import io.minos.checker.workload.Specification;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.checker.workload.WorkloadRegistry;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.Executables;

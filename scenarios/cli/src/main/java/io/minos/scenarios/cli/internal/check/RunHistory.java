@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli.internal.check;
 
-import io.minos.checker.certificate.internal.StoredCertificate;
+import io.minos.checker.certificate.StoredCertificate;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.interop.HistoryFile;
+import io.minos.checker.history.imported.HistoryFile;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.judge.internal.levels.IsolationAnomaly;
+import io.minos.checker.judge.levels.IsolationAnomaly;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;

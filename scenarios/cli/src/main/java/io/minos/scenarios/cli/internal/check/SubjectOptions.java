@@ -1,10 +1,10 @@
 package io.minos.scenarios.cli.internal.check;
 
-import io.minos.checker.check.told.NamedCheck;
-import io.minos.checker.interop.DeclaredModel;
-import io.minos.checker.interop.Recording;
+import io.minos.checker.history.imported.DeclaredModel;
+import io.minos.checker.history.imported.Recording;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.rule.invariant.NamedCheck;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.scenario.ScenarioException;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.cli.internal.results;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.verdict.Verdict;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonFile;
 import io.minos.reports.compare.ComparisonPage;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal.results;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.Evidence;

@@ -1,12 +1,12 @@
 package io.minos.scenarios.cli.internal.run;
 
-import io.minos.checker.certificate.internal.StoredCertificate;
+import io.minos.checker.certificate.StoredCertificate;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.judge.custom.CustomChecks;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;

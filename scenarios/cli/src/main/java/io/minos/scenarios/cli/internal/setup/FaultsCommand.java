@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal.setup;
 
-import io.minos.checker.internal.format.Typos;
+import io.minos.format.Typos;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.reports.internal.Resources;

@@ -1,12 +1,12 @@
 package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.knossos.Knossos;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Finding;
-import io.minos.checker.linear.Span;
+import io.minos.checker.linear.knossos.Knossos;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register;
+import io.minos.checker.model.Span;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.files.FileTrees;

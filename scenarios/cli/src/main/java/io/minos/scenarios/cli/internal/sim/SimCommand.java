@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal.sim;
 
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.format.Quantities;
+import io.minos.format.Quantities;
 import io.minos.reports.internal.summary.CommandSummary;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.console.internal.Interruption;

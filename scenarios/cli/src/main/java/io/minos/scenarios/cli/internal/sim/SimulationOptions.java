@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal.sim;
 
-import io.minos.checker.internal.format.Quantities;
+import io.minos.format.Quantities;
 import io.minos.scenarios.cli.internal.RateConverter;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.scenario.Overrides;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.internal.workload.Magnitudes;
+import io.minos.checker.workload.Magnitudes;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.ApiJson;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.etcd.internal.api;
 
 import io.minos.checker.history.ApiCall;
-import io.minos.checker.internal.workload.Meaning;
-import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.Meaning;
+import io.minos.checker.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.WireWorkload;

@@ -2,8 +2,8 @@ package io.minos.scenarios.etcd.internal.api;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
-import io.minos.checker.internal.workload.Meaning;
-import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.Meaning;
+import io.minos.checker.workload.WorkloadBounds;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.WireWorkload;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.etcd.internal.api;
 
 import com.google.protobuf.ByteString;
-import io.minos.checker.internal.workload.Magnitudes;
+import io.minos.checker.workload.Magnitudes;
 import io.minos.client.operation.EtcdStore;
 import io.minos.etcd.api.KeyValue;
 import java.nio.charset.StandardCharsets;

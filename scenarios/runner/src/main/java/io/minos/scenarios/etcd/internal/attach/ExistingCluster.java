@@ -7,7 +7,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.client.CallError;
 import io.minos.client.ClientMix;
 import io.minos.client.Endpoint;

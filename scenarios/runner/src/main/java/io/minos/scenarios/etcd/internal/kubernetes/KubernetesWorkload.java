@@ -2,8 +2,8 @@ package io.minos.scenarios.etcd.internal.kubernetes;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.workload.Meaning;
-import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.Meaning;
+import io.minos.checker.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.scenarios.generator.Generator;

@@ -2,8 +2,8 @@ package io.minos.scenarios.etcd.internal.maintenance;
 
 import io.minos.checker.history.F;
 import io.minos.checker.history.MaintenanceAction;
-import io.minos.checker.internal.workload.Meaning;
-import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.Meaning;
+import io.minos.checker.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.generator.WireWorkload;

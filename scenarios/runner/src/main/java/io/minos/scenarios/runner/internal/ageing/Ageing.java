@@ -1,17 +1,17 @@
 package io.minos.scenarios.runner.internal.ageing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.facts.AgedStore;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.facts.AgedStore;
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.history.index.EventIndex;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultKind;

@@ -10,7 +10,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.internal.output.Secrets;
+import io.minos.format.output.Secrets;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.internal.NodeStates;
 import io.minos.scenarios.scenario.Scenario;

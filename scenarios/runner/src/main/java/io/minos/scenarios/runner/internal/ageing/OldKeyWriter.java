@@ -1,10 +1,10 @@
 package io.minos.scenarios.runner.internal.ageing;
 
+import io.minos.checker.check.facts.AgedStore;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.facts.AgedStore;
-import io.minos.checker.internal.shape.ValueEncoding;
+import io.minos.checker.workload.shape.ValueEncoding;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;

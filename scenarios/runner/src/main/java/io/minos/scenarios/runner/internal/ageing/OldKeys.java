@@ -2,14 +2,14 @@ package io.minos.scenarios.runner.internal.ageing;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.facts.AgedStore;
+import io.minos.checker.check.facts.Padding;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Value;
-import io.minos.checker.internal.facts.AgedStore;
-import io.minos.checker.internal.facts.Padding;
-import io.minos.checker.internal.shape.ValueEncoding;
+import io.minos.checker.workload.shape.ValueEncoding;
 import io.minos.scenarios.cluster.ProcessIds;
 import java.util.ArrayList;
 import java.util.HashMap;

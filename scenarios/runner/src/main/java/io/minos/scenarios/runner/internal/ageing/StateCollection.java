@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.ageing;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

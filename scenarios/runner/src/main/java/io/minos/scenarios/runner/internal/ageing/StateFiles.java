@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.ageing;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.minos.scenarios.runner.internal.companion;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
-import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.rule.lease.LeaseWorkload;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.internal.threads.Daemons;

@@ -2,15 +2,15 @@ package io.minos.scenarios.runner.internal.companion;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.facts.ServiceErrors;
-import io.minos.checker.internal.liveness.StuckKeys;
-import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.measure.liveness.StuckKeys;
+import io.minos.checker.measure.liveness.VanishingWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

@@ -4,7 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
-import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.measure.liveness.VanishingWorkload;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.runner.internal.episode;
 
-import io.minos.checker.internal.format.Quantities;
-import io.minos.checker.internal.state.GeneralState;
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.measure.state.GeneralState;
+import io.minos.checker.measure.state.PlayedEpisode;
+import io.minos.format.Quantities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;

@@ -2,7 +2,7 @@ package io.minos.scenarios.runner.internal.episode;
 
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
-import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.rule.durability.Convergence;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.cluster.SystemUnderTest;

@@ -1,13 +1,13 @@
 package io.minos.scenarios.runner.internal.episode;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.facts.Padding;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.facts.Padding;
-import io.minos.checker.internal.shape.Shapes;
-import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.rule.register.RegisterWorkload;
+import io.minos.checker.workload.shape.Shapes;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;

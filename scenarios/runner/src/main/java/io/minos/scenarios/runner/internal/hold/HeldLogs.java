@@ -3,7 +3,7 @@ package io.minos.scenarios.runner.internal.hold;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.minos.checker.internal.output.Artifacts;
+import io.minos.format.output.Artifacts;
 import io.minos.scenarios.cluster.internal.HeldNodes;
 import java.io.IOException;
 import java.nio.channels.Channels;

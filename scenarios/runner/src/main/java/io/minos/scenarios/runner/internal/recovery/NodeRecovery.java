@@ -4,7 +4,7 @@ import io.minos.checker.check.CrashLoop;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;

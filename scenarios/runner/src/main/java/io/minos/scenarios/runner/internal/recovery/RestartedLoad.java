@@ -4,7 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.workload.bank.BankWorkload;
+import io.minos.checker.rule.bank.BankWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.Operation;

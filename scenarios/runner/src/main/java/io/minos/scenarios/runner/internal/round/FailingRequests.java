@@ -1,7 +1,7 @@
 package io.minos.scenarios.runner.internal.round;
 
+import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.checker.history.Event;
-import io.minos.checker.internal.facts.ServiceErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.minos.scenarios.runner.internal.round;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.state.PlayedEpisode;
-import io.minos.checker.internal.state.PlayedRound;
+import io.minos.checker.history.index.PlayedRound;
+import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.logs.internal.PlainText;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.round;
 
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;

@@ -1,11 +1,11 @@
 package io.minos.scenarios.runner.internal.schedule;
 
+import io.minos.checker.check.profile.LogPattern;
+import io.minos.checker.check.profile.StateCause.Approach;
+import io.minos.checker.check.profile.StateSign;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.profile.LogPattern;
-import io.minos.checker.internal.profile.StateCause.Approach;
-import io.minos.checker.internal.profile.StateSign;
-import io.minos.checker.internal.profile.StoreProfile;
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.ClusterState;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.schedule;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultKind;

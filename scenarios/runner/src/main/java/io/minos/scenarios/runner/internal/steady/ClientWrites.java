@@ -1,11 +1,11 @@
 package io.minos.scenarios.runner.internal.steady;
 
+import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.facts.ServiceErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.steady;
 
-import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.FaultSpec;
 import java.time.Duration;
 import java.util.ArrayList;

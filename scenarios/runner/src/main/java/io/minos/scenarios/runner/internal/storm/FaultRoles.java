@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.storm;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.DrawRule;

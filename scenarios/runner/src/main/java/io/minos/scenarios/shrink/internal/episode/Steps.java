@@ -1,6 +1,6 @@
 package io.minos.scenarios.shrink.internal.episode;
 
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.measure.state.GeneralState;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;

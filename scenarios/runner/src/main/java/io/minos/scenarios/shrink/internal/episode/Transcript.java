@@ -1,6 +1,6 @@
 package io.minos.scenarios.shrink.internal.episode;
 
-import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;

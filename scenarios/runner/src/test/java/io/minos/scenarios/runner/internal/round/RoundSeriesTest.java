@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.Deadline;

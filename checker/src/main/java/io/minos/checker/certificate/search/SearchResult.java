@@ -1,0 +1,25 @@
+package io.minos.checker.certificate.search;
+
+import io.minos.verifier.internal.history.RecordedOperation;
+import io.minos.verifier.internal.replay.CertificateStep;
+import io.minos.verifier.internal.store.Cell;
+import io.minos.verifier.internal.store.Mismatch;
+import java.util.List;
+import java.util.Set;
+
+/** How a search for a certificate has ended. */
+public sealed interface SearchResult {
+    /** Steps that the verifier has yet to accept. */
+    record Found(List<CertificateStep> steps) implements SearchResult {}
+
+    /**
+     * No certificate was found.
+     *
+     * @param isExhausted whether every order was tried, so that there is no certificate
+     * @param cells the cells on which the failure depends
+     */
+    record Failed(boolean isExhausted, Obstacle obstacle, Set<Cell> cells) implements SearchResult {}
+
+    /** The operation at which the search got stuck when it had come furthest, and what is wrong with its response. */
+    record Obstacle(RecordedOperation operation, Mismatch cause) {}
+}

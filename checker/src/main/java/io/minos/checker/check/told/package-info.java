@@ -1,5 +1,0 @@
-/** Promises that are judged of histories in Jepsen's terms and are those of no sequential object: one class each. */
-@NullMarked
-package io.minos.checker.check.told;
-
-import org.jspecify.annotations.NullMarked;

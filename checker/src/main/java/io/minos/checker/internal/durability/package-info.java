@@ -1,5 +1,0 @@
-/** The checks that acknowledged writes survive, and that replicas and backups agree. */
-@NullMarked
-package io.minos.checker.internal.durability;
-
-import org.jspecify.annotations.NullMarked;

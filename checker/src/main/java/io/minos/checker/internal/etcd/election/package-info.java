@@ -1,5 +1,0 @@
-/** The checks of etcd's election and lock services. */
-@NullMarked
-package io.minos.checker.internal.etcd.election;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Judges another tool's history of etcd, such as a report of etcd's robustness tests, by the search for a certificate. */
-@NullMarked
-package io.minos.checker.internal.etcd.imported;
-
-import org.jspecify.annotations.NullMarked;

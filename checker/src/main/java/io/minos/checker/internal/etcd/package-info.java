@@ -1,5 +1,0 @@
-/** The workloads and checks for stores that speak etcd's API. */
-@NullMarked
-package io.minos.checker.internal.etcd;
-
-import org.jspecify.annotations.NullMarked;

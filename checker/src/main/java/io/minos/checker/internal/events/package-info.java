@@ -1,5 +1,0 @@
-/** The typed fields of a history's faults, node exits and header, and the index that checks read them from. */
-@NullMarked
-package io.minos.checker.internal.events;
-
-import org.jspecify.annotations.NullMarked;

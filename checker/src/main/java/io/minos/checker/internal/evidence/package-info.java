@@ -1,5 +1,0 @@
-/** The checks that a run tested enough for a pass to count. */
-@NullMarked
-package io.minos.checker.internal.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the checks ask about a history. Each index is built once and shared. */
-@NullMarked
-package io.minos.checker.internal.facts;
-
-import org.jspecify.annotations.NullMarked;

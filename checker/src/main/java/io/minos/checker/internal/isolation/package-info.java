@@ -1,5 +1,0 @@
-/** Decides an isolation level by searching for an order of commits, reads and lost writes that explains a history. */
-@NullMarked
-package io.minos.checker.internal.isolation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds which faults can have caused the damage of a violation, and how far the damage goes. */
-@NullMarked
-package io.minos.checker.internal.origin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares what a run planned with what happened in it. */
-@NullMarked
-package io.minos.checker.internal.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A store's profile: what is particular to one store, read from a data file. */
-@NullMarked
-package io.minos.checker.internal.profile;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Names a violation by the weaker guarantees under which its history would be legal. */
-@NullMarked
-package io.minos.checker.internal.relaxation;
-
-import org.jspecify.annotations.NullMarked;

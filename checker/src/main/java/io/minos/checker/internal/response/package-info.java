@@ -1,5 +1,0 @@
-/** The checks that each response is well formed and possible. */
-@NullMarked
-package io.minos.checker.internal.response;
-
-import org.jspecify.annotations.NullMarked;

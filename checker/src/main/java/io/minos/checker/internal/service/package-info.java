@@ -1,5 +1,0 @@
-/** The service that clients received: curves of their requests, the outages on them, and limits on both. Pure. */
-@NullMarked
-package io.minos.checker.internal.service;
-
-import org.jspecify.annotations.NullMarked;

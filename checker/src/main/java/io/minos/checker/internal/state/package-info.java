@@ -1,5 +1,0 @@
-/** The states that the nodes of a run reached, and what happened to them there. No verdict depends on these. */
-@NullMarked
-package io.minos.checker.internal.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The checks of reads that are not linearizable, and of session guarantees. */
-@NullMarked
-package io.minos.checker.internal.weak;
-
-import org.jspecify.annotations.NullMarked;

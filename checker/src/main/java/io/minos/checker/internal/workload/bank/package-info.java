@@ -1,5 +1,0 @@
-/** The workload {@code bank}, and the checker of banks in Jepsen's histories. */
-@NullMarked
-package io.minos.checker.internal.workload.bank;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides whether the sums that counters and accounts show can be explained at a level, with or without losses. */
-@NullMarked
-package io.minos.checker.internal.workload.ledger;
-
-import org.jspecify.annotations.NullMarked;

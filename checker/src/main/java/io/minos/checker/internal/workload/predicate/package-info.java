@@ -1,5 +1,0 @@
-/** The workload {@code predicate}: inserts of rows, and selects by a condition. */
-@NullMarked
-package io.minos.checker.internal.workload.predicate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides which isolation levels a history satisfies. */
-@NullMarked
-package io.minos.checker.judge.internal.levels;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Documented bugs of real stores, and what they look like to a check. Pure. */
-@NullMarked
-package io.minos.checker.known;
-
-import org.jspecify.annotations.NullMarked;

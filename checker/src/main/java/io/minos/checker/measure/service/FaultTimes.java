@@ -1,0 +1,84 @@
+package io.minos.checker.measure.service;
+
+import io.minos.checker.history.Sorted;
+import io.minos.checker.measure.service.Periods.Interval;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/** When the faults of a run were in force. A query takes logarithmic time. */
+final class FaultTimes {
+    private final List<FaultRecord> all;
+    private final List<FaultRecord> byEffect;
+    private final List<FaultRecord> byHeal;
+    private final Periods inForce;
+
+    FaultTimes(List<FaultRecord> faults) {
+        all = faults;
+        byEffect = faults.stream().sorted(Comparator.comparingLong(FaultRecord::effectNanos)).toList();
+        byHeal = faults.stream().sorted(Comparator.comparingLong(FaultTimes::healNanos)).toList();
+        inForce = Periods.of(faults.stream().map(FaultTimes::interval).toList());
+    }
+
+    /** Returns {@link Periods#NEVER} for a fault that was not healed. */
+    static long healNanos(FaultRecord fault) {
+        return fault.healedNanos() == null ? Periods.NEVER : fault.healedNanos();
+    }
+
+    static Interval interval(FaultRecord fault) {
+        return new Interval(fault.effectNanos(), healNanos(fault));
+    }
+
+    /** Returns the faults in the order of their injection. */
+    List<FaultRecord> all() {
+        return all;
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    Periods inForce() {
+        return inForce;
+    }
+
+    long firstInjectionNanos() {
+        return all.stream().mapToLong(FaultRecord::injectedNanos).min().orElse(Periods.NEVER);
+    }
+
+    long lastHealNanos() {
+        return isEmpty() ? Periods.NEVER : healNanos(byHeal.get(byHeal.size() - 1));
+    }
+
+    /** Returns when the calm after a fault's heal ends, which is at once if another fault is in force then. */
+    long calmEndNanos(FaultRecord fault) {
+        long healed = healNanos(fault);
+        if (inForce.contains(healed)) return healed;
+        int next = Sorted.firstNotBelow(healed, byEffect, FaultRecord::effectNanos);
+        while (next < byEffect.size() && byEffect.get(next).equals(fault)) next++;
+        return next < byEffect.size() ? byEffect.get(next).effectNanos() : Periods.NEVER;
+    }
+
+    /** Returns the faults that took effect after one instant and before another. */
+    List<FaultRecord> begunBetween(long fromNanos, long toNanos) {
+        return between(byEffect, FaultRecord::effectNanos, fromNanos, toNanos);
+    }
+
+    /** Returns the faults that were healed after one instant and before another, in that order. */
+    List<FaultRecord> healedBetween(long fromNanos, long toNanos) {
+        return between(byHeal, FaultTimes::healNanos, fromNanos, toNanos);
+    }
+
+    Optional<FaultRecord> lastHealedBy(long nanos) {
+        int later = Sorted.firstNotBelow(nanos + 1, byHeal, FaultTimes::healNanos);
+        return later == 0 ? Optional.empty() : Optional.of(byHeal.get(later - 1));
+    }
+
+    private static List<FaultRecord> between(List<FaultRecord> sorted, ToLongFunction<FaultRecord> time, long from,
+            long to) {
+        int first = Sorted.firstNotBelow(from + 1, sorted, time);
+        return sorted.subList(first, Math.max(first, Sorted.firstNotBelow(to, sorted, time)));
+    }
+}

@@ -1,0 +1,72 @@
+package io.minos.checker.measure.service;
+
+import io.minos.format.Quantities;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A bound on the errors, the latency or the throughput of a part of the load.
+ *
+ * @param text the bound as a scenario writes it, such as {@code 5%}, {@code 200ms}, {@code 100/s} or {@code 2x}
+ * @param value a share from 0 to 1, nanoseconds, successes a second, or a factor
+ * @param relative whether the value is a factor of the same figure before the first fault
+ */
+public record ServiceLimit(Figure figure, String text, double value, boolean relative) {
+    private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?) ?(%|x|/s)");
+
+    public enum Figure {
+        ERRORS(0), P50(500), P90(900), P95(950), P99(990), P999(999), THROUGHPUT(0);
+
+        /** The rank of a percentile, in thousandths. */
+        final int permille;
+
+        Figure(int permille) {
+            this.permille = permille;
+        }
+
+        /** Returns the key that a scenario has for this figure. */
+        public String key() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public static List<String> keys() {
+            return Arrays.stream(values()).map(Figure::key).toList();
+        }
+
+        /** Says how a bound of this figure is written. */
+        public String forms() {
+            return switch (this) {
+                case ERRORS -> "a share of the requests below 100%, such as 5%, or a multiple of the share before the faults such as 2x";
+                case THROUGHPUT -> "a rate such as 100/s, or a share of the rate before the faults such as 80%";
+                default -> "a duration such as 200ms, or a multiple of the latency before the faults such as 2x";
+            };
+        }
+    }
+
+    /** @throws IllegalArgumentException if the text is none of the figure's {@linkplain Figure#forms forms} */
+    public static ServiceLimit parse(Figure figure, String text) {
+        Matcher form = FORM.matcher(text);
+        if (!form.matches()) return latency(figure, text);
+        double number = Double.parseDouble(form.group(1));
+        String unit = form.group(2);
+        String written = form.group(1) + unit;
+        if (figure == Figure.ERRORS && unit.equals("%") && number < 100) {
+            return new ServiceLimit(figure, written, number / 100, false);
+        } else if (number > 0 && unit.equals("x")) {
+            return new ServiceLimit(figure, written, number, true);
+        } else if (number > 0 && figure == Figure.THROUGHPUT && (unit.equals("%") || unit.equals("/s"))) {
+            return new ServiceLimit(figure, written, unit.equals("%") ? number / 100 : number, unit.equals("%"));
+        }
+        throw new IllegalArgumentException(text);
+    }
+
+    private static ServiceLimit latency(Figure figure, String text) {
+        String written = text.replaceFirst("(?<=\\d) (?=m?s$)", "");
+        long nanos = Quantities.parseDuration(written).toNanos();
+        if (figure.permille == 0 || nanos == 0) throw new IllegalArgumentException(text);
+        return new ServiceLimit(figure, written, nanos, false);
+    }
+}

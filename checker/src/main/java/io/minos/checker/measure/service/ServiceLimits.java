@@ -1,0 +1,70 @@
+package io.minos.checker.measure.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.measure.service.ServiceLimit.Figure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * A scenario's limits on errors, latency and throughput.
+ *
+ * @param during the limits from the first fault to the last heal
+ * @param after the limits from {@code within} after the last heal to the end of the load
+ */
+public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after, Duration within) {
+    public static final ServiceLimits NONE = new ServiceLimits(List.of(), List.of(), Duration.ZERO);
+
+    /** The field of the run event that has these limits. */
+    public static final String FIELD = "serviceLimits";
+    private static final String DURING = "during";
+    private static final String AFTER = "after";
+    private static final String WITHIN = "withinMillis";
+    private static final long WITHIN_MILLIS_MAX = Duration.ofDays(365).toMillis();
+
+    public ServiceLimits {
+        during = List.copyOf(during);
+        after = List.copyOf(after);
+    }
+
+    public boolean isEmpty() {
+        return during.isEmpty() && after.isEmpty();
+    }
+
+    public void writeTo(ObjectNode run) {
+        if (isEmpty()) return;
+        ObjectNode limits = run.putObject(FIELD);
+        during.forEach(limit -> limits.withObjectProperty(DURING).put(limit.figure().key(), limit.text()));
+        after.forEach(limit -> limits.withObjectProperty(AFTER).put(limit.figure().key(), limit.text()));
+        if (!within.isZero()) limits.put(WITHIN, within.toMillis());
+    }
+
+    /** @param unreadable takes each limit that this version does not understand */
+    static ServiceLimits read(JsonNode run, Consumer<String> unreadable) {
+        JsonNode limits = run.path(FIELD);
+        for (Map.Entry<String, JsonNode> part : limits.properties()) {
+            boolean isKnown = part.getKey().equals(WITHIN) ? part.getValue().canConvertToLong()
+                    : List.of(DURING, AFTER).contains(part.getKey()) && part.getValue().isObject();
+            if (!isKnown) unreadable.accept(part.getKey() + ": " + part.getValue());
+        }
+        return new ServiceLimits(list(limits.path(DURING), unreadable), list(limits.path(AFTER), unreadable),
+                Duration.ofMillis(Math.max(0, Math.min(WITHIN_MILLIS_MAX, limits.path(WITHIN).asLong()))));
+    }
+
+    private static List<ServiceLimit> list(JsonNode limits, Consumer<String> unreadable) {
+        List<ServiceLimit> read = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> limit : limits.properties()) {
+            int figure = Figure.keys().indexOf(limit.getKey());
+            try {
+                if (figure < 0) throw new IllegalArgumentException(limit.getKey());
+                read.add(ServiceLimit.parse(Figure.values()[figure], limit.getValue().asText()));
+            } catch (IllegalArgumentException e) {
+                unreadable.accept(limit.getKey() + ": " + limit.getValue());
+            }
+        }
+        return read;
+    }
+}

@@ -1,0 +1,5 @@
+/** The workload {@code list-append}. */
+@NullMarked
+package io.minos.checker.rule.listappend;
+
+import org.jspecify.annotations.NullMarked;

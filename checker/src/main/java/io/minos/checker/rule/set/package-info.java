@@ -1,0 +1,5 @@
+/** The workload {@code set}. */
+@NullMarked
+package io.minos.checker.rule.set;
+
+import org.jspecify.annotations.NullMarked;
