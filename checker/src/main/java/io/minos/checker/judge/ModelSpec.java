@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import io.minos.checker.check.Check;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.imported.Format;
+import io.minos.checker.history.imported.HistoryFile;
 import io.minos.checker.history.imported.Recording;
 import io.minos.checker.history.imported.Refusals;
 import io.minos.checker.linear.Crew;
@@ -20,7 +21,10 @@ import io.minos.checker.rule.linear.ObjectOrders;
 import io.minos.checker.rule.response.RecordedCheck;
 import io.minos.checker.rule.weak.SequentialRegisters;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Linearization;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +53,22 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     public ModelSpec {
         model = modelOf(model);
         consistency = consistency.isEmpty() ? List.of(ConsistencyModel.STRICT_SERIALIZABLE) : List.copyOf(consistency);
+    }
+
+    /** Returns a model with the defaults of {@code minos check}. */
+    public static ModelSpec of(String model) {
+        return new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.AUTO, null);
+    }
+
+    /**
+     * Judges a history file on the caller's thread.
+     *
+     * @param time after which the verdict is UNKNOWN
+     * @throws HarnessFailure one line, if the file cannot be read or has an operation that the model does not know
+     */
+    public Judgement judge(Path file, Duration time) {
+        Recording prepared = prepare(HistoryFile.read(file, null));
+        return new Judge(Runnable::run, time).judge(prepared.history(Map.of()), List.of(check(prepared)));
     }
 
     /** Returns the model that judges a Maelstrom workload or a model of elle-cli; any other name is its own. */

@@ -17,6 +17,7 @@ import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,15 @@ class ModelSpecTest {
 
     private CheckResult judged(String model, String operations) throws IOException {
         return judged(model, EdnNotation.read(directory, operations));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, '', VALID", "2, '', INVALID", "1, {:process, UNKNOWN"})
+    void a_program_judges_a_file_as_the_command_does(int read, String cutOff, Verdict expected) throws IOException {
+        EdnNotation.read(directory, "write 1 | read -> " + read);
+        Path file = Files.writeString(directory.resolve("history.edn"), cutOff, StandardOpenOption.APPEND);
+
+        assertThat(ModelSpec.of("cas-register").judge(file, Duration.ofMinutes(1)).verdict()).isEqualTo(expected);
     }
 
     /** For each model a write that may succeed or fail, and a read of the empty object. */
