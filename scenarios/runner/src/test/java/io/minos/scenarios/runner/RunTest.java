@@ -3,7 +3,6 @@ package io.minos.scenarios.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
@@ -325,27 +324,26 @@ class RunTest {
 
     @Test
     void a_broken_stream_goes_on_after_the_last_event_it_told_of() throws Exception {
-        Judgement judgement = run(scenario("", WORKLOADS.replace("old: 2", "old: 0")), new MemoryCluster(Lie.BROKEN_STREAM), (recorder, random) -> new Idle());
+        // A compaction would make a stream start elsewhere.
+        String workloads = WORKLOADS.replace("old: 2", "old: 0").replace("compactEvery: 400ms\n", "");
+        Judgement judgement = run(scenario("", workloads), new MemoryCluster(Lie.BROKEN_STREAM), (recorder, random) -> new Idle());
 
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
-        Map<String, List<JsonNode>> requests = new HashMap<>();
         Map<String, Long> toldOf = new HashMap<>();
+        // A stream that breaks as the run ends is not opened again, so this goes by the streams that were.
+        List<String> due = new ArrayList<>();
+        int resumed = 0;
         for (Event event : HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).events()) {
             if (event.f().equals(F.WATCH_RESPONSE)) {
                 event.value().get("events").forEach(e -> toldOf.put(event.process(), e.at("/kv/mod").asLong()));
-            } else if (event.f().equals(F.WATCH) && event.type() == Event.Type.INVOKE) {
-                requests.computeIfAbsent(prefix(event), prefix -> new ArrayList<>()).add(event.value());
+            } else if (event.f().equals(F.WATCH) && event.type() == Event.Type.INFO) {
+                due.add(prefix(event) + (toldOf.get(event.process()) + 1));
+            } else if (event.f().equals(F.WATCH) && event.type() == Event.Type.INVOKE && event.value().get("startRevision").asLong() != 0) {
+                assertThat(due.remove(prefix(event) + event.value().get("startRevision").asLong())).as(event.toString()).isTrue();
+                resumed++;
             }
         }
-        Map<String, Long> lastOfPrefix = new HashMap<>();
-        List<Event> ends = new ArrayList<>();
-        List<Event> watches = HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).events().stream().filter(event -> event.f().equals(F.WATCH)).toList();
-        watches.forEach(event -> lastOfPrefix.merge(prefix(event), toldOf.getOrDefault(event.process(), 0L), Math::max));
-        // one that broke when there was nothing left to tell may have been the last
-        watches.stream().filter(event -> event.type() == Event.Type.INFO && toldOf.get(event.process()) < lastOfPrefix.get(prefix(event))).forEach(ends::add);
-        assertThat(ends).hasSizeGreaterThan(3).allSatisfy(end ->
-                assertThat(requests.get(prefix(end))).extracting(request -> request.get("startRevision").asLong())
-                        .contains(toldOf.get(end.process()) + 1));
+        assertThat(resumed).isGreaterThan(3);
     }
 
     private static String prefix(Event event) {
