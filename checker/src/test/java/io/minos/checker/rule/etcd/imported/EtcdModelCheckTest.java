@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The twin is {@link Etcd#step}, which shares no code with the verifier's store, and is compared with etcd itself. */
 class EtcdModelCheckTest {
     private static final int CLIENTS = 4;
+    private static final Answer WITHOUT_HEADER = new Answer.Put(0, null);
 
     @TempDir
     Path directory;
@@ -137,7 +138,8 @@ class EtcdModelCheckTest {
         long deadline = calls.stream().mapToLong(Call::returned).min().orElse(Long.MAX_VALUE);
         return deadline == Long.MAX_VALUE || calls.stream().filter(call -> call.invoked() < deadline).anyMatch(call -> {
             Etcd.Step step = Etcd.step(store, call.request()).orElseThrow();
-            return (call.answer() == null || call.answer().equals(step.answer()))
+            return (call.answer() == null || call.answer().equals(step.answer())
+                    || (call.answer().equals(WITHOUT_HEADER) && step.answer() instanceof Answer.Put))
                     && hasOrder(calls.stream().filter(other -> !other.equals(call)).toList(), step.after());
         });
     }
@@ -153,7 +155,8 @@ class EtcdModelCheckTest {
             boolean isIndeterminate = !request.readsOnly() && random.nextInt(indeterminateOneIn) == 0;
             long invoked = (i - random.nextLong(CLIENTS - 1)) * 1000 + i;
             long returned = isIndeterminate ? Long.MAX_VALUE : (i + random.nextLong(CLIENTS - 1)) * 1000 + 500 + i;
-            calls.add(new Call(invoked, returned, request, isIndeterminate ? null : step.answer()));
+            Answer answer = step.answer() instanceof Answer.Put && random.nextInt(4) == 0 ? WITHOUT_HEADER : step.answer();
+            calls.add(new Call(invoked, returned, request, isIndeterminate ? null : answer));
             past.add(i == stale || (isIndeterminate && random.nextBoolean()) ? past.get(i) : step.after());
         }
         return calls;
