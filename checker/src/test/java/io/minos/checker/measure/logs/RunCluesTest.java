@@ -11,6 +11,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.index.ExitFacts;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.Budget;
 import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -184,6 +185,16 @@ class RunCluesTest {
         assertThat(clues(Clue.Topic.FILES)).isEqualTo("The power cut dropped these unsynced changes on n1:"
                 + " snap/7.db.tmp (2 writes from byte 0), snap/9.meta (its creation), wal/1 (1 write from byte 70).");
         assertThat(clues(Clue.Topic.ONSET)).endsWith("INFO saving a snapshot");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fills-disk, VALID", "stalls, UNKNOWN"})
+    void redis_may_stop_at_a_short_write_only_if_its_disk_is_full(String trait, Verdict expected) {
+        ((ObjectNode) events.getFirst().value()).put("target", "redis");
+        note(F.FAULT_INJECT, "{'id':'f1','kind':'some','target':['n1'],'traits':['" + trait + "']}");
+        crash("# Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
+
+        assertThat(new NodeLogs(Map.of("n1", logs.get("n1")::stream)).check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
     }
 
     @Test

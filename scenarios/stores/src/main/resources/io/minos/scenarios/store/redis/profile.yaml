@@ -30,6 +30,9 @@ logs:
     - message: 'reading the append only file|Short read or OOM loading DB|Internal error in RDB reading'
       under: [damages-files]
       why: a server must not start on a damaged file
+    - message: 'recover from AOF write error when the AOF fsync policy is'
+      under: [fills-disk, fails-disk]
+      why: with appendfsync always, a server stops when it cannot write a command whose reply is due
   noSpace: ['(?i)MISCONF']
   snapshotInstalled: ['REPLICA sync: Finished with success']
 
