@@ -18,9 +18,9 @@ record CommandMeter(Path scratch, Duration timeout) {
     private static final int POLL_MILLIS = 10;
     private static final int TAIL_BYTES = 1 << 14;
     private static final int WORST_VERDICT = 2;
-    /** The heap starts small and grows in small steps, with a full collection before each step. */
-    private static final String TIGHT_HEAP = "-XX:+UseSerialGC -Xms12m -Xmn4m -XX:MinHeapFreeRatio=3 "
-            + "-XX:MaxHeapFreeRatio=6 -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -Xlog:gc";
+    /** G1 collects the whole heap if it has made no collection for 200 ms, and so large a nursery needs none. */
+    private static final String FULL_COLLECTIONS = "-XX:+UseG1GC -Xms2g -Xmn1g -XX:G1PeriodicGCInterval=200 -XX:-G1PeriodicGCInvokesConcurrent "
+            + "-XX:MaxHeapFreeRatio=100 -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -Xlog:gc";
     private static final Pattern LIVE_MEBIBYTES = Pattern.compile("Pause Full .*M->(\\d+)M");
 
     /** Returns the seconds from the start of a command to its end. */
@@ -57,7 +57,7 @@ record CommandMeter(Path scratch, Duration timeout) {
 
     /** Returns the most bytes that any full collection of a command's JVM has left. */
     long liveBytesMax(List<String> command) throws IOException, InterruptedException {
-        try (BenchProcess process = start(command, Map.of("MINOS_JAVA_OPTS", TIGHT_HEAP))) {
+        try (BenchProcess process = start(command, Map.of("MINOS_JAVA_OPTS", FULL_COLLECTIONS))) {
             awaitVerdict(process, command);
         }
         return LIVE_MEBIBYTES.matcher(Files.readString(log(), StandardCharsets.ISO_8859_1)).results()
