@@ -84,7 +84,7 @@ public final class DeadEnd {
         boolean isOfWatch = operation().instruction() instanceof WatchDelivery;
         List<Operation> shown = involved().stream().flatMap(index -> history.operation(index).stream()).toList();
         String subject = isOfWatch ? "response #" + operation().id() + " of watch #" + culprit()
-                : "#" + culprit() + " (" + operation().f() + ")";
+                : "#" + culprit() + " (" + history.operation(culprit()).map(Operation::f).orElse(operation().f()) + ")";
         String summary = claim + " The order that gets furthest fails at " + subject + ": " + mismatch().getMessage() + ".";
         return new Anomaly(kind, summary, mismatch().cell() instanceof Cell.OfKey(String key) ? key : null,
                 shown.stream().map(Operation::index).toList(), shown.stream().map(one -> one.describe() + ".").toList())

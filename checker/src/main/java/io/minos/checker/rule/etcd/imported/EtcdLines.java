@@ -17,6 +17,7 @@ import io.minos.checker.rule.etcd.ApiErrors;
 import io.minos.checker.rule.etcd.api.ApiMessages;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.workload.HistoryChecker.Entry;
+import io.minos.verifier.internal.action.LeaseInstructions;
 import io.minos.verifier.internal.history.HistoryParser;
 import io.minos.verifier.internal.history.ParsedHistory;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ final class EtcdLines {
     private final List<Anomaly> wrongRefusals = new ArrayList<>();
     private final ParsedHistory parsed;
     private long operations;
+    private boolean hasUnnamedGrant;
 
     /** @throws io.minos.checker.history.HarnessFailure one line with the place of an operation that etcd does not have */
     EtcdLines(Recording recording, Refusals refusals) {
@@ -90,6 +92,15 @@ final class EtcdLines {
     /** Returns the calls whose refusal, or the lack of one, is wrong in every state. */
     List<Anomaly> wrongRefusals() {
         return wrongRefusals;
+    }
+
+    /** Returns whether a request names a lease that only an indeterminate grant without an id can have created. */
+    boolean usesUnnamedLease() {
+        if (!hasUnnamedGrant) return false;
+        Set<Long> named = new HashSet<>();
+        Set<Long> granted = new HashSet<>(Set.of(0L));
+        parsed.operations().forEach(one -> one.instruction().visit(part -> (part instanceof LeaseInstructions.Grant ? granted : named).add(part.lease())));
+        return !granted.containsAll(named);
     }
 
     boolean hasWatches() {
@@ -131,6 +142,7 @@ final class EtcdLines {
         ObjectNode request = EtcdJson.of(operation.argument());
         Request parsed = isCompaction ? new Request.Compaction(request.path("revision").asLong()) : ApiMessages.request(RPCS.get(f), request);
         Map.Entry<String, EtcdError> refusal = refusal(operation);
+        if (operation.failed() && refusal == null) return;
         boolean isAnswered = operation.ok() || refusal != null;
         if (isAnswered || !parsed.readsOnly()) operations++;
         Optional<EtcdError> invalid = request.path("TTL").asLong() > TTL_SECONDS_MAX ? Optional.of(EtcdError.LEASE_TTL_TOO_LARGE)
@@ -142,6 +154,7 @@ final class EtcdLines {
         ObjectNode response = operation.ok() && refusal == null ? EtcdJson.of(operation.answered()) : object();
         if (parsed instanceof Request.LeaseGrant grant) {
             // An id that etcd chooses is known from its response alone.
+            hasUnnamedGrant |= grant.id() == 0 && !isAnswered;
             if (grant.id() == 0 && !isAnswered) return;
             stopClock(request, response);
         }
@@ -155,12 +168,18 @@ final class EtcdLines {
                 .putObject("facts").put("revision", response.path("header").path("revision").asLong());
     }
 
-    /** Returns the error with its name in Minos's histories; null if etcd did not refuse the operation. */
+    /**
+     * Returns the error with its name in Minos's histories; null if etcd did not refuse the operation. A failure with any
+     * other error only says that nothing happened.
+     */
     private static Map.@Nullable Entry<String, EtcdError> refusal(Recorded operation) {
-        Datum error = operation.ok() ? operation.answered().field("error") : operation.answered();
-        if (!operation.failed() && (!operation.ok() || error.equals(Datum.NIL) || error.someText().isEmpty())) return null;
-        return ApiErrors.OF_MODEL.entrySet().stream().filter(known -> known.getValue().text().equals(error.someText())).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("\"" + error + "\" is not an error of this model (etcd)"));
+        if (!operation.ok() && !operation.failed()) return null;
+        Datum error = operation.ok() ? operation.answered().field("error")
+                : operation.error().equals(Datum.NIL) ? operation.answered() : operation.error();
+        if (!(error instanceof Datum.Scalar said) || said.text().isEmpty()) return null;
+        var known = ApiErrors.OF_MODEL.entrySet().stream().filter(one -> said.text().endsWith(one.getValue().text())).findFirst();
+        if (known.isEmpty() && operation.ok()) throw new IllegalArgumentException("\"" + error + "\" is not an error of this model (etcd)");
+        return known.orElse(null);
     }
 
     private void wrongRefusal(Recorded operation, Optional<EtcdError> due) {

@@ -34,7 +34,7 @@ public final class EtcdModelCheck implements Check {
             "txn {compare [{key, range_end, target, result, version …}], success [{request_put {…}} …], failure […]}"
                     + " → {header, succeeded, responses [{response_put {…}} …]}",
             "compact {revision} → {header}", "lease-grant {ID, TTL} → {header, ID, TTL}", "lease-revoke {ID} → {header}",
-            "(refused: the response is the text of the error)");
+            "(with --refused, a fail whose value or error is etcd's message is checked too)");
     static final String KIND = "nonlinearizable";
     private static final Claim WITHOUT_WATCHES = new Claim(Set.of(OperationFamily.WATCHES), Set.of());
 
@@ -78,6 +78,8 @@ public final class EtcdModelCheck implements Check {
         Optional<DeadEnd> deadEnd = search.deadEnd();
         if (deadEnd.isEmpty()) {
             ruling.unfinished("the search for one order that explains all responses gave up; raise --time-limit or --memory");
+        } else if (lines.usesUnnamedLease()) {
+            ruling.doubt("no order was found, but a lease may come from a grant that has no ID and no response; give each grant an ID");
         } else if (deadEnd.get().operation().instruction() instanceof WatchDelivery response) {
             report(lines.watch(response.watch().opened()), deadEnd.get(), ruling);
         } else if (lines.hasWatches() && new RunSearch(history, parsed, WITHOUT_WATCHES, budget).proof().isPresent()) {

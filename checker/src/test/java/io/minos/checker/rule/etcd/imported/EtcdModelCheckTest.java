@@ -57,6 +57,11 @@ class EtcdModelCheckTest {
             VALID;   put {key a, value 1} -> {} | range {key a} -> {kvs [{key a, value 1}], count 1}
             INVALID; put {key a, value 1} -> {} | range {key a} -> {}
             INVALID; put {key a, value 1, lease 7} -> {header {revision 2}}
+            UNKNOWN; ?lease-grant {TTL 5} | put {key a, value 1, lease 7} -> {header {revision 2}}
+            VALID;   put {key a} -> {} | !put {key a} -> "etcdserver: too many requests"
+            INVALID; put {key a} -> {} | !put {key a, ignore_value true} because "rpc error: desc = etcdserver: key not found"
+            VALID;   put {key b} -> {} | range {key a, rangeEnd c} -> {kvs [{key b, modRevision 2}], count 1}
+            INVALID; put {key b} -> {} | range {key a, rangeEnd c} -> {kvs [{key b, modRevision 9}], count 1}
             INVALID; put {value 1} -> {header {revision 2}}
             VALID;   put {key a, value 1} -> {} | !put {value 1} -> "etcdserver: key is not provided"
             INVALID; put {key a, value 1} -> {} | !put {key a} -> "etcdserver: key is not provided"
@@ -100,7 +105,8 @@ class EtcdModelCheckTest {
     @CsvSource(delimiter = ';', quoteCharacter = '\'', textBlock = """
             put 1;                              1 is not a map
             write {key a};                      write is not an operation of this model
-            !put {key a} -> "out of luck";      "out of luck" is not an error of this model
+            put {key a} -> {error luck};        "luck" is not an error of this model
+            txn {success [{put {key a}}]} -> {}; {put {key a}} is no element of success
             range {key a, sort_order UP} -> {}; "sort_order" must be one of [NONE, ASCEND, DESCEND]
             range {key a, limit many} -> {};    many is not a whole number
             """)
