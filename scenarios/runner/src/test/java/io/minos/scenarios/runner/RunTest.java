@@ -330,7 +330,6 @@ class RunTest {
 
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
         Map<String, Long> toldOf = new HashMap<>();
-        // A stream that breaks as the run ends is not opened again, so this goes by the streams that were.
         List<String> due = new ArrayList<>();
         int resumed = 0;
         for (Event event : HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY)).events()) {
@@ -344,6 +343,9 @@ class RunTest {
             }
         }
         assertThat(resumed).isGreaterThan(3);
+        // Only a stream that had caught up as the run ended is not opened again.
+        long last = toldOf.values().stream().mapToLong(Long::longValue).max().orElseThrow();
+        assertThat(due).allSatisfy(start -> assertThat(Long.parseLong(start.substring(start.lastIndexOf('/') + 1))).as(start).isGreaterThan(last / 2));
     }
 
     private static String prefix(Event event) {
