@@ -58,7 +58,7 @@ public record ModelDefinition(String name, String description, List<String> oper
 
     static ModelDefinition ofCertificate() {
         return new ModelDefinition(EtcdReport.MODEL, EtcdModelCheck.DESCRIPTION, EtcdModelCheck.OPERATIONS, Method.CERTIFICATE,
-                (recording, settings) -> new EtcdModelCheck(recording, settings.refusals()));
+                (recording, settings) -> new EtcdModelCheck(recording));
     }
 
     static ModelDefinition ofTransactions(String name, String objects, Transactions.Kind kind, String operation) {

@@ -7,7 +7,6 @@ import io.minos.checker.history.Datum;
 import io.minos.checker.history.F;
 import io.minos.checker.history.imported.Recorded;
 import io.minos.checker.history.imported.Recording;
-import io.minos.checker.history.imported.Refusals;
 import io.minos.checker.history.imported.etcd.EtcdReport;
 import io.minos.checker.model.ImpossibleResponse;
 import io.minos.checker.model.etcd.EtcdError;
@@ -58,7 +57,7 @@ final class EtcdLines {
     private boolean hasUnnamedGrant;
 
     /** @throws io.minos.checker.history.HarnessFailure one line with the place of an operation that etcd does not have */
-    EtcdLines(Recording recording, Refusals refusals) {
+    EtcdLines(Recording recording) {
         line(FIRST_LINE, "runner", "info", F.RUN, object().put("target", EtcdReport.MODEL).put("concurrency", 1).put("hasRevisions", true));
         // This grant shows that the store begins at revision 1, and that it has no lease from earlier times.
         ObjectNode grant = object().put("ID", Long.MIN_VALUE).put("TTL", TTL_SECONDS_MAX);
@@ -70,7 +69,7 @@ final class EtcdLines {
         recording.each(operation -> {
             if (operation.f().equals(EtcdReport.WATCH_RESPONSE)) {
                 line(operation.invoked(), watchName(operation), "info", F.WATCH_RESPONSE, EtcdJson.of(operation.answered()));
-            } else if (!operation.failed() || refusals.includes(operation)) {
+            } else {
                 addCall(operation);
             }
             while (!lines.isEmpty() && lines.firstKey() <= operation.invoked()) parser.add(lines.pollFirstEntry().getValue());
@@ -142,7 +141,8 @@ final class EtcdLines {
         ObjectNode request = EtcdJson.of(operation.argument());
         Request parsed = isCompaction ? new Request.Compaction(request.path("revision").asLong()) : ApiMessages.request(RPCS.get(f), request);
         Map.Entry<String, EtcdError> refusal = refusal(operation);
-        if (operation.failed() && refusal == null) return;
+        // A member that lags may refuse a serializable read of any revision.
+        if (operation.failed() && (refusal == null || request.path("serializable").asBoolean())) return;
         boolean isAnswered = operation.ok() || refusal != null;
         if (isAnswered || !parsed.readsOnly()) operations++;
         Optional<EtcdError> invalid = request.path("TTL").asLong() > TTL_SECONDS_MAX ? Optional.of(EtcdError.LEASE_TTL_TOO_LARGE)

@@ -7,10 +7,10 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.imported.Recording;
-import io.minos.checker.history.imported.Refusals;
 import io.minos.checker.history.imported.etcd.EtcdReport;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.verifier.internal.action.RangeQuery;
 import io.minos.verifier.internal.action.WatchDelivery;
 import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.ParsedHistory;
@@ -34,15 +34,15 @@ public final class EtcdModelCheck implements Check {
             "txn {compare [{key, range_end, target, result, version …}], success [{request_put {…}} …], failure […]}"
                     + " → {header, succeeded, responses [{response_put {…}} …]}",
             "compact {revision} → {header}", "lease-grant {ID, TTL} → {header, ID, TTL}", "lease-revoke {ID} → {header}",
-            "(with --refused, a fail whose value or error is etcd's message is checked too)");
+            "(a fail whose value or error is etcd's message is checked too)");
     static final String KIND = "nonlinearizable";
     private static final Claim WITHOUT_WATCHES = new Claim(Set.of(OperationFamily.WATCHES), Set.of());
 
     private final List<EtcdLines> stores;
 
     /** @throws io.minos.checker.history.HarnessFailure one line with the place of an operation that etcd does not have */
-    public EtcdModelCheck(Recording recording, Refusals refusals) {
-        stores = recording.objects().stream().map(one -> new EtcdLines(one, refusals)).toList();
+    public EtcdModelCheck(Recording recording) {
+        stores = recording.objects().stream().map(EtcdLines::new).toList();
     }
 
     @Override
@@ -74,7 +74,12 @@ public final class EtcdModelCheck implements Check {
         // The write of a request that etcd had to refuse would leave a revision that nothing explains.
         if (!lines.wrongRefusals().isEmpty()) return;
         var search = new RunSearch(history, parsed, new Claim(Set.of(), disorderedResponses(lines, parsed, ruling)), budget);
-        if (search.proof().isPresent()) return;
+        if (search.proof().isPresent()) {
+            if (parsed.operations().stream().anyMatch(one -> one.serializable() && one.revision() == 0 && one.instruction().contains(RangeQuery.class::isInstance))) {
+                ruling.doubt("a serializable read has no revision in its header, so the state that it shows is unknown; record the header");
+            }
+            return;
+        }
         Optional<DeadEnd> deadEnd = search.deadEnd();
         if (deadEnd.isEmpty()) {
             ruling.unfinished("the search for one order that explains all responses gave up; raise --time-limit or --memory");

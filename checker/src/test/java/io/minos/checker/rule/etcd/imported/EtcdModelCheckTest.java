@@ -16,7 +16,6 @@ import io.minos.checker.model.etcd.KeyRange;
 import io.minos.checker.model.etcd.KeyValue;
 import io.minos.checker.model.etcd.Request;
 import io.minos.checker.model.etcd.Store;
-import io.minos.checker.rule.invariant.NamedCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -45,8 +43,7 @@ class EtcdModelCheckTest {
     private record Call(long invoked, long returned, Request request, Answer answer) {}
 
     private static CheckResult judged(Recording recording) {
-        var spec = new ModelSpec("etcd", null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.AUTO,
-                Set.of("put", "range", "txn", "compact", "lease-grant", "lease-revoke"));
+        var spec = ModelSpec.of("etcd");
         return spec.check(spec.prepare(recording)).check(recording.history(), Budget.ofSteps(2_000_000, 1 << 24));
     }
 
@@ -57,6 +54,9 @@ class EtcdModelCheckTest {
             VALID;   put {key a, value 1} -> {} | range {key a} -> {kvs [{key a, value 1}], count 1}
             INVALID; put {key a, value 1} -> {} | range {key a} -> {}
             INVALID; put {key a, value 1, lease 7} -> {header {revision 2}}
+            UNKNOWN; put {key a, value 1} -> {} | range {key a, serializable true} -> {kvs [{key a, value 9}], count 1}
+            INVALID; put {key a, value 1} -> {} | range {key a, serializable true} -> {header {revision 2}, kvs [{key a, value 9}], count 1}
+            VALID;   put {key a, value 1} -> {} | range {key a, serializable true} -> {header {revision 1}}
             UNKNOWN; ?lease-grant {TTL 5} | put {key a, value 1, lease 7} -> {header {revision 2}}
             VALID;   put {key a} -> {} | !put {key a} -> "etcdserver: too many requests"
             INVALID; put {key a} -> {} | !put {key a, ignore_value true} because "rpc error: desc = etcdserver: key not found"
