@@ -20,8 +20,12 @@ import java.util.stream.Stream;
 final class TestQueue {
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern TEST_CLASS = Pattern.compile("[^$]*(Test|ExamplesRun)\\.class");
-    /** These overload a node on purpose and expect it to answer in time, so they run first, with no other beside them. */
-    private static final Set<String> ALONE = Set.of("io.minos.node.load.FairnessTest");
+    /**
+     * These run first, with no other beside them. One overloads a node on purpose and expects it to answer in time.
+     * The other types the tutorial's commands, whose time limits are meant for a machine that does nothing else.
+     */
+    private static final Set<String> ALONE =
+            Set.of("io.minos.node.load.FairnessTest", "io.minos.scenarios.manual.TutorialTest");
     private static final String NAMES_OPTION = "-Dtest=";
     private static final long POLL_MILLIS = 200;
 
