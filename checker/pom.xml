@@ -26,6 +26,10 @@
       <targetPath>io/minos/checker/check/profile/bundled</targetPath>
     </resource>
   </resources><plugins>
+    <!-- The node's tests compare the twin of the verifier's store with real servers. -->
+    <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><goals><goal>test-jar</goal></goals><configuration><includes>
+      <include>io/minos/checker/model/etcd/*</include>
+    </includes></configuration></execution></executions></plugin>
     <!-- BridgeTest and SetupKnossosTest load Clojure as users do, apart from their own class path. -->
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>process-test-resources</phase><goals><goal>copy</goal></goals><configuration>

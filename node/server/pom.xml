@@ -40,6 +40,7 @@
     <dependency><groupId>io.minos</groupId><artifactId>nemesis</artifactId><scope>test</scope></dependency>
     <!-- its model of etcd, which predicts every answer: EtcdModelTest -->
     <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId><scope>test</scope></dependency>
     <!-- a client nobody here wrote; it runs with the node's gRPC and protobuf, see JetcdTest -->
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>

@@ -6,6 +6,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import io.minos.verifier.internal.action.WatchDelivery;
+import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.store.Cell;
@@ -14,6 +15,7 @@ import io.minos.verifier.internal.store.Mismatch;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,12 +83,18 @@ public final class DeadEnd {
 
     /** @param claim a sentence that says what is violated */
     public Anomaly anomaly(String kind, String claim) {
+        return anomaly(kind, subject -> claim + " The order that gets furthest fails at " + subject + ": " + mismatch().getMessage() + ".");
+    }
+
+    /** @param summary makes a sentence about the operation, which it is given as in {@code #7 (read)} */
+    public Anomaly anomaly(String kind, UnaryOperator<String> summary) {
         boolean isOfWatch = operation().instruction() instanceof WatchDelivery;
         List<Operation> shown = involved().stream().flatMap(index -> history.operation(index).stream()).toList();
         String subject = isOfWatch ? "response #" + operation().id() + " of watch #" + culprit()
                 : "#" + culprit() + " (" + history.operation(culprit()).map(Operation::f).orElse(operation().f()) + ")";
-        String summary = claim + " The order that gets furthest fails at " + subject + ": " + mismatch().getMessage() + ".";
-        return new Anomaly(kind, summary, mismatch().cell() instanceof Cell.OfKey(String key) ? key : null,
+        // The keys of etcd's API are bytes, which an anomaly cannot name.
+        String key = mismatch().cell() instanceof Cell.OfKey(String name) && operation().family() != OperationFamily.API ? name : null;
+        return new Anomaly(kind, summary.apply(subject), key,
                 shown.stream().map(Operation::index).toList(), shown.stream().map(one -> one.describe() + ".").toList())
                 .with(new Impossible(culprit(), isOfWatch ? operation().id() : null, null));
     }

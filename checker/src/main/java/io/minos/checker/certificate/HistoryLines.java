@@ -51,7 +51,8 @@ public final class HistoryLines {
         });
     }
 
-    private static JsonNode line(Event event) {
+    /** Returns the line that a file would have for an event. */
+    public static ObjectNode line(Event event) {
         ObjectNode line = JsonNodeFactory.instance.objectNode().put("index", event.index())
                 .put("time", event.timeNanos())
                 .put("process", event.process()).put("type", event.type().name().toLowerCase(Locale.ROOT))

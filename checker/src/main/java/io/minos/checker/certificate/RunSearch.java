@@ -171,6 +171,11 @@ public final class RunSearch {
                 .isPresent();
     }
 
+    /** Returns whether the certificate proves a family of operations without any allowed step. */
+    public synchronized boolean provesExactly(OperationFamily family) {
+        return proves(family) && lostWrites().isEmpty();
+    }
+
     /** Returns the operations that the certificate undoes. */
     public synchronized List<Long> lostWrites() {
         return !(result instanceof SearchResult.Found(List<CertificateStep> steps)) ? List.of() : steps.stream()

@@ -1,11 +1,8 @@
 package io.minos.checker.check;
 
-import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.WatchStream.WatchEvent;
-import io.minos.checker.model.etcd.Answer;
-import io.minos.checker.model.etcd.KeyValue;
 import java.util.List;
 
 /**
@@ -44,9 +41,9 @@ public final class OmittedFields {
         return !versions || key.equals(COMPACT_REV_KEY);
     }
 
-    /** Returns a key that was shown as the model needs it, to which version 0 means that the key does not exist. */
-    public KeyValue existing(KeyValue shown) {
-        return hasVersion(shown.key()) ? shown : withVersion(shown, 1);
+    /** Returns whether the transactions on a key space have no responses to their puts, and no revisions in their keys. */
+    public boolean lacksDetailsOf(String space) {
+        return claimDetails && space.equals(COMPACT_REV_KEY);
     }
 
     /** Returns an event, observed or expected, with zero in the fields that this store does not keep to. */
@@ -59,45 +56,5 @@ public final class OmittedFields {
         return new WatchEvent(event.delete(),
                 event.delete() ? new Kv(kv.key(), kv.value(), 0, kv.mod(), kv.version(), kv.lease()) : kv,
                 prev == null ? null : new Kv(prev.key(), prev.value(), prev.create(), prev.mod(), prev.version(), 0));
-    }
-
-    /** Returns the model's response to a call as this store must give it. */
-    public Answer removedFrom(Answer expected, ApiCall call) {
-        if (claimDetails && call.space().equals(COMPACT_REV_KEY) && expected instanceof Answer.Txn txn) {
-            List<Answer> reads = txn.answers().stream().filter(Answer.Range.class::isInstance)
-                    .map(read -> withoutRevisions((Answer.Range) read)).toList();
-            return new Answer.Txn(txn.revision(), txn.succeeded(), reads);
-        }
-        return removedFrom(expected);
-    }
-
-    private static Answer withoutRevisions(Answer.Range read) {
-        List<KeyValue> kvs = read.kvs().stream()
-                .map(kv -> new KeyValue(kv.key(), kv.value(), 0, 0, kv.version(), kv.lease())).toList();
-        return new Answer.Range(0, kvs, read.more(), read.count());
-    }
-
-    private Answer removedFrom(Answer expected) {
-        if (!versions) {
-            return expected;
-        } else if (expected instanceof Answer.Range range) {
-            return new Answer.Range(range.revision(), removedFrom(range.kvs()), range.more(), range.count());
-        } else if (expected instanceof Answer.Put put && put.prev() != null) {
-            return new Answer.Put(put.revision(), removedFrom(List.of(put.prev())).get(0));
-        } else if (expected instanceof Answer.DeleteRange delete) {
-            return new Answer.DeleteRange(delete.revision(), delete.deleted(), removedFrom(delete.prevs()));
-        } else if (expected instanceof Answer.Txn txn) {
-            return new Answer.Txn(txn.revision(), txn.succeeded(),
-                    txn.answers().stream().map(this::removedFrom).toList());
-        }
-        return expected;
-    }
-
-    private List<KeyValue> removedFrom(List<KeyValue> kvs) {
-        return kvs.stream().map(kv -> hasVersion(kv.key()) ? kv : withVersion(kv, 0)).toList();
-    }
-
-    private static KeyValue withVersion(KeyValue kv, long version) {
-        return new KeyValue(kv.key(), kv.value(), kv.create(), kv.mod(), version, kv.lease());
     }
 }

@@ -124,7 +124,7 @@ final class Candidates {
         candidate.revision = contract.revisions() && !operation.serializable() ? operation.revision() : 0;
         candidate.isHarmless = isDue && candidate.footprint.writes().isEmpty();
         candidate.blamesAllCells = isRefused || !isDue;
-        candidate.makesRevision = isDue && !isRefused && certainlyChangesKeys(operation.instruction());
+        candidate.makesRevision = isDue && !isRefused && CertificateSearch.certainlyChangesKeys(operation.instruction());
         Candidate reader = candidate;
         for (Instruction part : parts) {
             candidate.blamesAllCells |= isAboutSeveralKeys(part);
@@ -140,19 +140,6 @@ final class Candidates {
         if (isDue) needs.addReader(reader, operation, parts);
         if (!isDue) indeterminate.add(candidate);
         add(candidate, isRefused ? List.of() : parts);
-    }
-
-    /** Returns whether a request that was answered and not refused has changed a key. */
-    private static boolean certainlyChangesKeys(Instruction part) {
-        return switch (part) {
-            case Instruction.Sequence(List<Instruction> parts) -> parts.stream().anyMatch(Candidates::certainlyChangesKeys);
-            case Branch branch -> (Boolean.FALSE.equals(branch.succeeded()) || certainlyChangesKeys(branch.success()))
-                    && (Boolean.TRUE.equals(branch.succeeded()) || certainlyChangesKeys(branch.failure()));
-            case ObjectInstructions.Transfer transfer -> Boolean.TRUE.equals(transfer.succeeded());
-            case KeyInstructions.Delete delete -> delete.deleted() > 0;
-            case QueueInstructions.Refuse _ -> true;
-            default -> part.writes() && part.keys() != null;
-        };
     }
 
     private static boolean isAboutSeveralKeys(Instruction part) {

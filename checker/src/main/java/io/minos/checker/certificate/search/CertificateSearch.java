@@ -3,6 +3,11 @@ package io.minos.checker.certificate.search;
 import io.minos.checker.certificate.search.NextMoves.Move;
 import io.minos.checker.certificate.search.SearchResult.Obstacle;
 import io.minos.checker.linear.Budget;
+import io.minos.verifier.internal.action.Branch;
+import io.minos.verifier.internal.action.Instruction;
+import io.minos.verifier.internal.action.KeyInstructions;
+import io.minos.verifier.internal.action.ObjectInstructions;
+import io.minos.verifier.internal.action.QueueInstructions;
 import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.replay.CertificateStep;
@@ -111,6 +116,19 @@ public final class CertificateSearch {
         }
     }
 
+    /** Returns whether a request that was answered and not refused has changed a key. */
+    public static boolean certainlyChangesKeys(Instruction part) {
+        return switch (part) {
+            case Instruction.Sequence(List<Instruction> parts) -> parts.stream().anyMatch(CertificateSearch::certainlyChangesKeys);
+            case Branch branch -> (Boolean.FALSE.equals(branch.succeeded()) || certainlyChangesKeys(branch.success()))
+                    && (Boolean.TRUE.equals(branch.succeeded()) || certainlyChangesKeys(branch.failure()));
+            case ObjectInstructions.Transfer transfer -> Boolean.TRUE.equals(transfer.succeeded());
+            case KeyInstructions.Delete delete -> delete.deleted() > 0;
+            case QueueInstructions.Refuse _ -> true;
+            default -> part.writes() && part.keys() != null;
+        };
+    }
+
     private SearchResult failed(boolean isExhausted) {
         Obstacle last = obstacle;
         if (last == null) {
@@ -202,7 +220,7 @@ public final class CertificateSearch {
         choices.push(choice);
         if (next.moves.isEmpty()) {
             if (state.deadline().index() >= obstaclePosition && next.obstacle != null
-                    && (state.deadline().index() > obstaclePosition || isOfRevision(obstacle))) {
+                    && (state.deadline().index() > obstaclePosition || obstacle == null || obstacle.isOfRevision())) {
                 obstacle = next.obstacle;
                 obstaclePosition = state.deadline().index();
             }
@@ -216,10 +234,6 @@ public final class CertificateSearch {
         }
         make(next.moves.get(0));
         return true;
-    }
-
-    private static boolean isOfRevision(@Nullable Obstacle obstacle) {
-        return obstacle == null || obstacle.cause().cell().equals(Cell.REVISION);
     }
 
     private static List<Move> reversed(List<Move> moves) {

@@ -191,10 +191,10 @@ final class NextMoves {
 
     /** The operation that has to wait for a revision is seldom the one that is wrong. */
     private void report(RecordedOperation operation, Mismatch mismatch) {
-        boolean isOfRevision = mismatch.cell().equals(Cell.REVISION) && operation.refusal() == null;
-        if (obstacle == null || (obstacle.cause().cell().equals(Cell.REVISION) && !isOfRevision)
+        var found = new SearchResult.Obstacle(operation, mismatch);
+        if (obstacle == null || (obstacle.isOfRevision() && !found.isOfRevision())
                 || (obstacle.cause().field() == Mismatch.Field.GAP && mismatch.field() == Mismatch.Field.REVISION)) {
-            obstacle = new SearchResult.Obstacle(operation, mismatch);
+            obstacle = found;
         }
     }
 

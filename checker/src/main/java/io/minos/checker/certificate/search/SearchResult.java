@@ -21,5 +21,10 @@ public sealed interface SearchResult {
     record Failed(boolean isExhausted, Obstacle obstacle, Set<Cell> cells) implements SearchResult {}
 
     /** The operation at which the search got stuck when it had come furthest, and what is wrong with its response. */
-    record Obstacle(RecordedOperation operation, Mismatch cause) {}
+    record Obstacle(RecordedOperation operation, Mismatch cause) {
+        /** Returns whether the operation may only be waiting for a revision, so that another one is likelier to be wrong. */
+        boolean isOfRevision() {
+            return cause.cell().equals(Cell.REVISION) && cause.field() != Mismatch.Field.SHAPE && operation.refusal() == null;
+        }
+    }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Timeline {
     /** How an event is known. The first one to prove it counts. */
-    public enum Source { ACKNOWLEDGED, READ, REPLAYED, WATCHED }
+    public enum Source { ACKNOWLEDGED, READ, WATCHED }
 
     /**
      * @param value null: the key was deleted
@@ -128,13 +128,13 @@ public final class Timeline {
     }
 
     /**
-     * The timeline of a key space of calls, which {@link #of} leaves out.
+     * The timeline of the keys of calls, which {@link #of} leaves out.
      *
      * @param counts whether an event of these watches belongs in it
      */
-    public Timeline(History history, List<Known> replayed, List<WatchStream> watches, Predicate<WatchEvent> counts) {
+    public Timeline(History history, List<Known> acknowledged, List<WatchStream> watches, Predicate<WatchEvent> counts) {
         for (Operation operation : history.operations(Action.Compact.class)) compaction(operation);
-        replayed.forEach(this::add);
+        acknowledged.forEach(this::add);
         complete(history, watches, counts);
     }
 

@@ -9,12 +9,6 @@ package io.minos.checker.model.etcd;
  * @param lease 0: none
  */
 public record KeyValue(String key, String value, long create, long mod, long version, long lease) {
-    /** What compares see of a key that is not there. */
-    static final KeyValue NONE = new KeyValue("", "", 0, 0, 0, 0);
-
-    KeyValue keyOnly(boolean withLease) {
-        return new KeyValue(key, "", create, mod, version, withLease ? lease : 0);
-    }
 
     @Override
     public String toString() {

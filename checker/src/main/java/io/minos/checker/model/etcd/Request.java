@@ -12,10 +12,6 @@ public sealed interface Request {
     /** Within which revisions a key was created or changed last; 0: no limit. */
     record Bounds(long minMod, long maxMod, long minCreate, long maxCreate) {
         public static final Bounds NONE = new Bounds(0, 0, 0, 0);
-
-        boolean admit(KeyValue kv) {
-            return kv.mod() >= minMod && (maxMod == 0 || kv.mod() <= maxMod) && kv.create() >= minCreate && (maxCreate == 0 || kv.create() <= maxCreate);
-        }
     }
 
     /**
@@ -37,10 +33,6 @@ public sealed interface Request {
     record Put(String key, String value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) implements Request {
         public Put(String key, String value) {
             this(key, value, 0, false, false, false);
-        }
-
-        boolean keeps() {
-            return ignoreValue || ignoreLease;
         }
     }
 

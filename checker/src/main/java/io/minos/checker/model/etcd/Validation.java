@@ -8,18 +8,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** What etcd refuses whatever it holds (api/v3rpc/key.go). */
-final class Validation {
+public final class Validation {
     /** {@code --max-txn-ops} as it is by default: of each list of a transaction, and what that leaves over, of those within. */
-    private static final int TXN_OPERATIONS_MAX = 128;
+    public static final int TXN_OPERATIONS_MAX = 128;
 
     private Validation() {}
 
-    /** Empty: nothing to object to. */
-    static Optional<EtcdError> of(Request request) {
-        return of(request, TXN_OPERATIONS_MAX);
-    }
-
-    static Optional<EtcdError> of(Request request, int operationsMax) {
+    /** Returns the error with which etcd refuses the request, given its {@code --max-txn-ops}. */
+    public static Optional<EtcdError> of(Request request, int operationsMax) {
         if (!(request instanceof Request.Txn txn)) return single(request);
         Optional<EtcdError> shape = shape(txn, operationsMax);
         if (shape.isPresent()) return shape;
@@ -28,7 +24,7 @@ final class Validation {
     }
 
     /** Returns whether two operations of one branch, at any depth, put and delete the same key. etcd misses some of these. */
-    static boolean putsAndDeletesOneKey(Request request) {
+    public static boolean putsAndDeletesOneKey(Request request) {
         if (!(request instanceof Request.Txn txn)) return false;
         for (List<Request> branch : List.of(txn.success(), txn.failure())) {
             for (int i = 0; i < branch.size(); i++) {

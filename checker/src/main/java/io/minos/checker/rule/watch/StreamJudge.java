@@ -1,5 +1,6 @@
 package io.minos.checker.rule.watch;
 
+import io.minos.checker.certificate.DeadEnd;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.excuse.ViolationExcuses;
 import io.minos.checker.check.facts.Timeline;
@@ -13,12 +14,15 @@ import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WatchStream.Response;
 import io.minos.checker.history.WatchStream.WatchEvent;
 import io.minos.checker.history.WatchedKeys;
-import io.minos.checker.rule.etcd.api.KeySpaceEvents;
+import io.minos.checker.rule.etcd.api.CallEvents;
 import io.minos.checker.rule.revision.CompactionRequests;
-import io.minos.checker.rule.revision.KeyState;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Shapes;
+import io.minos.verifier.internal.store.Cell;
+import io.minos.verifier.internal.store.KeyEntry;
+import io.minos.verifier.internal.store.KeyVersion;
+import io.minos.verifier.internal.store.Mismatch;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -26,7 +30,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +43,7 @@ final class StreamJudge {
     private final Ruling ruling;
     private final WatchedKeys keys;
     /** Null unless the watch is on a key space of calls. */
-    private final @Nullable KeySpaceEvents space;
+    private final @Nullable CallEvents space;
     /** Whether its node has accepted a watch from a negative revision meanwhile. */
     private final boolean besideNegativeStart;
     /** The last event of each key on this stream. */
@@ -65,8 +68,9 @@ final class StreamJudge {
     private long ownBookmark;
     private long prevsExcused;
     private long skipped;
+    private boolean isViolated;
 
-    StreamJudge(WatchStream stream, Timeline timeline, @Nullable KeySpaceEvents space, CompactionRequests compactions,
+    StreamJudge(WatchStream stream, Timeline timeline, @Nullable CallEvents space, CompactionRequests compactions,
             ReplacedValues replaced, boolean besideNegativeStart, Ruling ruling) {
         this.replaced = replaced;
         this.keys = stream.watch().keys();
@@ -140,10 +144,8 @@ final class StreamJudge {
 
     /** A store that keeps only the last values of its keys does not keep the order within a transaction either. */
     private void withinTransaction(Response response, WatchEvent before, WatchEvent event) {
-        if (replaced.arePossible()) return;
-        Optional<Operation> reversed = space == null ? TransactionOrder.reversedBy(before, event, timeline)
-                : space.reversedBy(before, event);
-        reversed.ifPresent(transaction -> anomaly("ordered", null, "After " + before + " came " + event
+        if (replaced.arePossible() || space != null) return;
+        TransactionOrder.reversedBy(before, event, timeline).ifPresent(transaction -> anomaly("ordered", null, "After " + before + " came " + event
                 + ", although transaction #" + transaction.index() + " made them in the opposite order.",
                 event.kv().key(), response, List.of(new Known(event.kv().key(), event.revision(),
                         event.delete() ? null : event.kv().value(), null,
@@ -174,25 +176,38 @@ final class StreamJudge {
             oldestChanges.set(last, new OldestChange(response, place.known()));
         }
         if (space == null) explained(response, event, place);
-        else replayed(response, space.comparable(event), space);
+        else written(response, event, space);
         if (watch.prevKv()) prev(response, event, place.before());
         if (!event.delete()) created(response, event, place.before() == null ? null : place.before().known());
         follows(response, event, lastEvents.put(event.kv().key(), event), place);
     }
 
-    /** Where the replay is certain, the event must be its change in every field. Elsewhere somebody must have put its values. */
-    private void replayed(Response response, WatchEvent event, KeySpaceEvents space) {
-        String key = event.kv().key();
-        WatchEvent change = space.change(event).orElse(null);
-        if (space.isCertain(event) ? change == null : !event.delete() && !space.mayBeWritten(event.kv(), response.index())) {
-            anomaly("phantom", "No operation explains " + event + ".", key, response, List.of());
-        } else if (change == null || !space.isCertain(event)) {
-            if (!space.mayBeWritten(event.prev(), response.index())) prevAnomaly("came with a previous value that no operation wrote: " + event.prev(), response, event, null);
-        } else if (!event.kv().equals(change.kv())) {
-            anomaly("wrong-event", "The event " + event + " has " + KeyState.describe(event.kv()) + "; it must be " + change + " with " + KeyState.describe(change.kv()) + ".", key, response, List.of());
-        } else if (event.prev() != null && !event.prev().equals(change.prev())) {
-            prevAnomaly("came with the previous value " + KeyState.describe(event.prev()) + "; it must have " + (change.prev() == null ? "none" : KeyState.describe(change.prev())), response, event, null);
+    private void written(Response response, WatchEvent event, CallEvents calls) {
+        if (!event.delete() && !calls.mayBeWritten(event.kv(), response.index())) {
+            anomaly("phantom", "No operation explains " + event + ".", event.kv().key(), response, List.of());
+        } else if (!calls.mayBeWritten(event.prev(), response.index())) {
+            prevAnomaly("came with a previous value that no operation wrote: " + event.prev(), response, event, null);
         }
+    }
+
+    boolean isViolated() {
+        return isViolated;
+    }
+
+    /** Reports a response that the verifier's store contradicts. */
+    void mismatch(DeadEnd deadEnd) {
+        Response response = stream.responses().stream().filter(one -> one.index() == deadEnd.operation().id()).findFirst().orElseThrow();
+        KeyVersion due = deadEnd.mismatch().due();
+        Mismatch.Field field = deadEnd.mismatch().field();
+        if (due != null && (field == Mismatch.Field.FIRST_EVENT || field == Mismatch.Field.NEXT_EVENT)) {
+            KeyEntry put = due.entry();
+            missing(new Known(ByteText.abbreviate(due.key()), due.revision(), put == null ? null : put.value(), null,
+                    Timeline.Source.ACKNOWLEDGED, due.operation(), 0, List.of()), due.revision());
+            return;
+        }
+        String kind = field == Mismatch.Field.EVENT_ORDER ? "ordered" : field == Mismatch.Field.PREVIOUS ? "prev-value"
+                : due != null && deadEnd.mismatch().cell().equals(new Cell.OfKey(due.key())) ? "wrong-event" : "phantom";
+        anomaly(kind, "Response #" + response.index() + " is wrong: " + deadEnd.mismatch().getMessage() + ".", null, response, List.of());
     }
 
     private void order(Response response, WatchEvent event, boolean toldBefore) {
@@ -397,6 +412,7 @@ final class StreamJudge {
     }
 
     private Anomaly found(String kind, @Nullable String shape, String summary, @Nullable String key, @Nullable Response at, List<Known> knowns) {
+        isViolated = true;
         List<Long> operations = new ArrayList<>();
         operations.add(stream.request().index());
         List<String> steps = new ArrayList<>();

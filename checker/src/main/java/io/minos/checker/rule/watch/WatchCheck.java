@@ -1,5 +1,7 @@
 package io.minos.checker.rule.watch;
 
+import io.minos.checker.certificate.DeadEnd;
+import io.minos.checker.certificate.Mismatches;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.WatchLimits;
@@ -11,17 +13,16 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.index.EventIndex;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.rule.etcd.api.KeySpaceEvents;
-import io.minos.checker.rule.etcd.api.KeySpaces;
+import io.minos.checker.rule.etcd.api.CallEvents;
+import io.minos.checker.rule.etcd.api.CallOrder;
 import io.minos.checker.rule.revision.CompactionRequests;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,14 +71,10 @@ public final class WatchCheck implements Check {
         Ruling ruling = new Ruling(name(), "A watcher receives every change of its keys from its start revision, once, atomically, in order, with the previous value, and in time.", history);
         WatchProtocol.check(history, ruling);
         new StreamRequests(history, liveBoundNanos, ruling).check();
-        Map<String, KeySpaceEvents> spaces = new TreeMap<>();
-        if (history.watches().stream().anyMatch(stream -> stream.watch().binary())) {
-            KeySpaces.of(history, budget).all().forEach(space -> spaces.put(space.prefix(), new KeySpaceEvents(history, space)));
-        }
-        history.watches().stream().filter(stream -> stream.watch().binary()).forEach(stream -> spaces.computeIfAbsent(
-                spaceOf(stream, spaces.keySet()), prefix -> new KeySpaceEvents(history, KeySpaces.withoutCalls(prefix, history, budget))));
-        Stream.concat(Stream.of(Timeline.of(history)), spaces.values().stream().map(KeySpaceEvents::timeline))
+        CallEvents calls = history.watches().stream().anyMatch(stream -> stream.watch().binary()) ? CallEvents.of(history) : null;
+        Stream.concat(Stream.of(Timeline.of(history)), Stream.ofNullable(calls).map(CallEvents::timeline))
                 .flatMap(timeline -> timeline.contradictions().stream()).forEach(contradiction -> contradiction(contradiction, ruling));
+        Map<Long, StreamJudge> faultless = new HashMap<>();
         List<WatchStream> negative = history.watches().stream().filter(WatchCheck::wasAcceptedFromNegativeRevision).toList();
         long healed = EventIndex.of(history).allHealedNanos();
         List<UndatedDeletions.Deletion> undated = UndatedDeletions.of(history);
@@ -88,7 +85,7 @@ public final class WatchCheck implements Check {
         long excused = 0;
         long skipped = 0;
         for (WatchStream stream : history.watches()) {
-            KeySpaceEvents space = stream.watch().binary() ? spaces.get(spaceOf(stream, spaces.keySet())) : null;
+            CallEvents space = stream.watch().binary() ? calls : null;
             StreamJudge judge = new StreamJudge(stream, space == null ? Timeline.of(history) : space.timeline(), space,
                     CompactionRequests.of(history), ReplacedValues.of(history), negative.stream().anyMatch(other -> overlapOnOneNode(stream, other)), ruling);
             judge.received();
@@ -97,10 +94,12 @@ public final class WatchCheck implements Check {
             implied.forEach(judge::missingFromTransaction);
             excused += judge.prevsExcused();
             skipped += judge.skipped();
+            if (space != null && !judge.isViolated()) faultless.put(stream.request().index(), judge);
             judge.late(new WatchDelays(history, stream, liveBoundNanos, healed));
             events += stream.responses().stream().mapToLong(response -> response.events().size()).sum();
             progress += stream.responses().stream().filter(WatchStream.Response::progress).count();
         }
+        CallOrder.ofWatches(history, faultless.keySet(), budget).ifPresent(mismatches -> report(mismatches, faultless, ruling));
         ruling.fact("streams", history.watches().size());
         ruling.fact("events", events);
         ruling.fact("progressNotifications", progress);
@@ -108,7 +107,7 @@ public final class WatchCheck implements Check {
         ruling.fact("refusals", count(history, response -> response.created() && response.canceled()));
         ruling.fact("eventsProvenAndExpected", expected);
         if (events == 0) ruling.tooLittleLoad("no watcher received any change");
-        if (skipped + excused == 0 && spaces.isEmpty() && knowsEveryChange(history)) ruling.proved();
+        if (skipped + excused == 0 && calls == null && knowsEveryChange(history)) ruling.proved();
         else ruling.noAnomalyFound();
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"
                 + (skipped == 0 ? "" : "; " + skipped + " more were skipped, which later writes may have replaced")
@@ -133,9 +132,12 @@ public final class WatchCheck implements Check {
                 && place.attempts().get(0).index() == change.operation().index());
     }
 
-    /** Returns the key space that contains the watch's keys, or else its own prefix. */
-    private static String spaceOf(WatchStream stream, Set<String> spaces) {
-        return spaces.stream().filter(stream.watch().prefix()::startsWith).findFirst().orElse(stream.watch().prefix());
+    private static void report(Mismatches mismatches, Map<Long, StreamJudge> judges, Ruling ruling) {
+        for (DeadEnd deadEnd : mismatches.all()) {
+            StreamJudge judge = judges.get(deadEnd.culprit());
+            if (judge != null) judge.mismatch(deadEnd);
+        }
+        mismatches.doubt().ifPresent(ruling::unfinished);
     }
 
     private static long count(History history, Predicate<WatchStream.Response> which) {

@@ -138,7 +138,7 @@ class KubernetesWorkloadTest {
         CheckResult result = judged(OmittedFields.VERSION, kv -> kv.put("create_revision", 1).remove("version"));
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(result.reason()).contains("create_revision");
+        assertThat(result.reason()).contains("create 1,");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.minos.checker.rule.etcd.api;
 
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -9,12 +10,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Says whether a lease of the {@link ApiCall}s can have existed during an operation, and whether it can have been
- * absent. A grant makes no revision, so this goes by real time.
+ * Says whether a lease of the {@link ApiCall}s can have been absent during an operation. A grant makes no revision, so
+ * this goes by real time.
  */
 public final class CallLeases {
     private final Map<Long, List<ModelledCall>> grants = new HashMap<>();
@@ -41,22 +41,15 @@ public final class CallLeases {
         }
     }
 
-    /** Returns whether the lease can have existed during the operation, by the doing of other operations. */
-    boolean mayExist(long id, Operation during) {
-        return others(id, during).anyMatch(grant -> grant.operation().index() < during.completed()
-                && revocations(id, during).noneMatch(revocation -> revocation.ok()
-                        && grant.operation().completed() < revocation.index() && revocation.completed() < during.index()));
+    boolean mayBeGranted(long id) {
+        return id != 0 && grants.containsKey(id);
     }
 
     /** Returns whether the lease can have been absent during the operation, by the doing of other operations. */
     public boolean mayBeAbsent(long id, Operation during) {
-        return others(id, during).noneMatch(grant -> grant.operation().completed() < during.index() && !mayExpire(grant)
+        return grants.getOrDefault(id, List.of()).stream().noneMatch(grant -> grant.operation().completed() < during.index() && !mayExpire(grant)
                 && revocations(id, during).noneMatch(revocation -> revocation.index() < during.completed()
                         && revocation.completed() > grant.operation().index()));
-    }
-
-    private Stream<ModelledCall> others(long id, Operation operation) {
-        return grants.getOrDefault(id, List.of()).stream().filter(grant -> grant.operation().index() != operation.index());
     }
 
     private Stream<Operation> revocations(long id, Operation operation) {
@@ -66,19 +59,5 @@ public final class CallLeases {
     /** Returns whether the lease's time to live is short enough to end within the run, on a clock twice as fast. */
     private boolean mayExpire(ModelledCall grant) {
         return ((Request.LeaseGrant) grant.request()).ttlSeconds() <= 2 * runSeconds + 2;
-    }
-
-    /** Returns each expiry that can happen as a revocation without a response, invoked with the lease's grant. */
-    List<ModelledCall> expiries() {
-        return new TreeMap<>(grants).entrySet().stream().filter(lease -> lease.getKey() != 0)
-                .flatMap(lease -> lease.getValue().stream().filter(this::mayExpire)
-                        .map(grant -> new ModelledCall(grant.operation(), new Request.LeaseRevoke(lease.getKey()), null)))
-                .toList();
-    }
-
-    /** Returns whether the lease was granted only once, and revoked before the store made this revision. */
-    boolean endedBefore(long id, long revision) {
-        return grants.getOrDefault(id, List.of()).size() == 1 && revocations.getOrDefault(id, List.of()).stream()
-                .anyMatch(revocation -> revocation.ok() && revocation.revision() < revision);
     }
 }

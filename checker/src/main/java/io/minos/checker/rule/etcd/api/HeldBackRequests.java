@@ -12,10 +12,10 @@ import io.minos.checker.rule.etcd.admin.HashCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Shapes;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Judges the requests that a run holds back until after its final reads, because they are known to corrupt the version
@@ -52,20 +52,20 @@ public final class HeldBackRequests implements Check {
         Ruling ruling = new Ruling(NAME, "The requests that are known to corrupt this version, sent after everything else, "
                 + "get the responses of the model of etcd.", history);
         long start = start(history);
-        List<Anomaly> found = new ArrayList<>();
-        for (KeySpaces.Space space : KeySpaces.of(history, budget).all()) {
-            ApiCheck.anomalies(space, history).stream()
-                    .filter(anomaly -> anomaly.operations().stream().anyMatch(index -> index > start)).forEach(found::add);
-            ApiCheck.completeness(space, history, ruling);
-        }
+        Predicate<Anomaly> isHeldBack = anomaly -> anomaly.operations().stream().anyMatch(index -> index > start);
+        Predicate<Anomaly> isDivergence = anomaly -> Shapes.REFUSED_TXN_APPLIED.equals(anomaly.shape());
+        List<Anomaly> ofRules = CallRules.of(history).anomalies();
+        List<Anomaly> found = (ofRules.stream().anyMatch(isHeldBack.and(isDivergence)) ? ofRules : CallOrder.of(history, budget).anomalies())
+                .stream().filter(isHeldBack).toList();
+        ApiCheck.finalReads(history, ruling);
         // Once members have applied different writes, their further differences say nothing new.
-        Optional<Anomaly> divergence = found.stream().filter(anomaly -> Shapes.REFUSED_TXN_APPLIED.equals(anomaly.shape())).findFirst()
+        Optional<Anomaly> divergence = found.stream().filter(isDivergence).findFirst()
                 // The refused write may be overwritten before anybody reads it, and leave only its revision behind.
                 .or(() -> found.stream().findFirst()
                         .filter(first -> HashCheck.refusesWrite(history, start, Collections.max(first.operations())))
                         .map(first -> first.shaped(Shapes.REFUSED_TXN_APPLIED)));
         divergence.map(List::of).orElse(found).forEach(ruling::anomaly);
-        divergence.ifPresent(first -> ruling.fact("laterViolations", found.size() - 1));
+        if (divergence.isEmpty()) CallOrder.of(history, budget).doubt().ifPresent(ruling::unfinished);
         long sent = history.operations(ApiCall.class).stream().filter(call -> call.index() > start && !call.indefinite()).count();
         ruling.fact("requests", sent);
         if (sent == 0) {

@@ -2,12 +2,15 @@ package io.minos.checker.rule.etcd.api;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.model.etcd.Answer;
 import io.minos.checker.model.etcd.KeyRange;
+import io.minos.checker.model.etcd.KeyValue;
 import io.minos.checker.model.etcd.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,28 @@ public record ModelledCall(Operation operation, Request request, @Nullable Answe
             throw new HarnessFailure("Operation #" + operation.index() + " (" + operation.f() + ") cannot be read: "
                     + e.getMessage() + ".");
         }
+    }
+
+    private record All(List<ModelledCall> calls) {}
+
+    /** Returns the calls of a history. */
+    public static List<ModelledCall> of(History history) {
+        return history.derived(All.class, whole -> new All(whole.operations(ApiCall.class).stream().map(ModelledCall::of).toList())).calls();
+    }
+
+    /** Returns the puts of the request, in both branches and at any depth. */
+    Stream<Request.Put> puts() {
+        return request.leaves().stream().filter(Request.Put.class::isInstance).map(Request.Put.class::cast);
+    }
+
+    /** Returns the keys in the response. */
+    Stream<KeyValue> shown() {
+        return performed().stream().flatMap(part -> switch (part.response()) {
+            case Answer.Range range -> range.kvs().stream();
+            case Answer.Put put -> Stream.ofNullable(put.prev());
+            case Answer.DeleteRange delete -> delete.prevs().stream();
+            default -> Stream.empty();
+        });
     }
 
     ApiCall call() {

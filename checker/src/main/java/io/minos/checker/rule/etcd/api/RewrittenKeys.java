@@ -1,7 +1,6 @@
 package io.minos.checker.rule.etcd.api;
 
 import io.minos.checker.history.ByteText;
-import io.minos.checker.history.WatchStream;
 import io.minos.checker.model.etcd.Request;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Knows the keys that one transaction may have changed more than once. etcd refuses most such transactions, but not
  * those whose deletion has an open end or stands in a later nested transaction ({@code checkIntervals}). Their events
- * show states within the transaction, which the replay does not have, so these events are neither evidence nor judged.
+ * show states within the transaction, which a timeline does not have, so only the verifier judges these events.
  */
 final class RewrittenKeys {
     private final Map<Long, Set<String>> byRevision = new HashMap<>();
@@ -41,8 +40,8 @@ final class RewrittenKeys {
                 : request instanceof Request.DeleteRange delete && delete.range().contains(key);
     }
 
-    boolean contains(WatchStream.WatchEvent event) {
-        String key = ByteText.expandOrKeep(event.kv().key());
-        return byRevision.getOrDefault(event.revision(), ofIndeterminateCalls).contains(key);
+    /** @param key as a watch shows it */
+    boolean contains(String key, long revision) {
+        return byRevision.getOrDefault(revision, ofIndeterminateCalls).contains(ByteText.expandOrKeep(key));
     }
 }

@@ -1,6 +1,5 @@
 package io.minos.checker.rule.etcd.api;
 
-import io.minos.checker.check.OmittedFields;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.excuse.ViolationExcuses;
 import io.minos.checker.history.ByteText;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks what holds of a call in every state of its key space: the response fits the request, and shows only what some
- * request has sent. The replay demands more, but it stops at its first violation, and a fault may excuse that one.
+ * request has sent. The search demands more, but a fault may excuse what it finds.
  */
 final class StatelessRules {
     /** No store limits its requests to fewer bytes. */
@@ -32,21 +31,19 @@ final class StatelessRules {
     /** A key with its value, or with the id of its lease. */
     private record Sent(String key, Object valueOrLease) {}
 
-    private final OmittedFields omitted;
     private final Ruling ruling;
     /** The index of the first request for each. */
     private final Map<Sent, Long> firstSent = new HashMap<>();
 
-    private StatelessRules(History history, Ruling ruling) {
-        omitted = OmittedFields.of(history);
+    private StatelessRules(Ruling ruling) {
         this.ruling = ruling;
     }
 
     /** A space of one key is left out, because Kubernetes shares it with its own writes. */
-    static void check(List<KeySpaces.Space> spaces, History history, Ruling ruling) {
-        List<ModelledCall> calls = spaces.stream().flatMap(space -> space.calls().stream())
+    static void check(History history, Ruling ruling) {
+        List<ModelledCall> calls = ModelledCall.of(history).stream()
                 .filter(call -> call.call().space().endsWith("/")).toList();
-        var rules = new StatelessRules(history, ruling);
+        var rules = new StatelessRules(ruling);
         calls.forEach(rules::addPuts);
         for (ModelledCall call : calls) {
             Answer response = call.response();
@@ -117,8 +114,6 @@ final class StatelessRules {
             String key = ByteText.escape(kv.key());
             if (!requested.contains(kv.key())) {
                 return Optional.of("shows " + key + ", which it did not ask for");
-            } else if (kv.create() == 0 || kv.mod() == 0 || (kv.version() == 0 && omitted.hasVersion(kv.key()))) {
-                return Optional.of("shows " + key + " without a revision or a version");
             } else if (!wasSent(kv.key(), kv.lease(), index) || (hasValues && !wasSent(kv.key(), kv.value(), index))) {
                 return Optional.of("shows " + key + " with a value or a lease that no request had sent");
             }

@@ -10,8 +10,8 @@ import io.minos.checker.history.imported.Recording;
 import io.minos.checker.history.imported.etcd.EtcdReport;
 import io.minos.checker.model.ImpossibleResponse;
 import io.minos.checker.model.etcd.EtcdError;
-import io.minos.checker.model.etcd.KeySpace;
 import io.minos.checker.model.etcd.Request;
+import io.minos.checker.model.etcd.Validation;
 import io.minos.checker.rule.etcd.ApiErrors;
 import io.minos.checker.rule.etcd.api.ApiMessages;
 import io.minos.checker.verdict.Anomaly;
@@ -41,7 +41,6 @@ final class EtcdLines {
     /** etcd's other errors depend on the request alone. */
     private static final Set<EtcdError> OF_STATE = EnumSet.of(EtcdError.KEY_NOT_FOUND, EtcdError.COMPACTED,
             EtcdError.FUTURE_REVISION, EtcdError.LEASE_NOT_FOUND, EtcdError.LEASE_EXISTS);
-    private static final int TXN_OPERATIONS_MAX = 128;
     /** One and a half times the election timeout of 1 s, in whole seconds (etcdserver/server.go, minTTL). */
     private static final long TTL_SECONDS_MIN = 2;
     /** The verifier is told that every lease has this time to live, so that none expires. */
@@ -146,7 +145,7 @@ final class EtcdLines {
         boolean isAnswered = operation.ok() || refusal != null;
         if (isAnswered || !parsed.readsOnly()) operations++;
         Optional<EtcdError> invalid = request.path("TTL").asLong() > TTL_SECONDS_MAX ? Optional.of(EtcdError.LEASE_TTL_TOO_LARGE)
-                : KeySpace.invalid(parsed, TXN_OPERATIONS_MAX);
+                : Validation.of(parsed, Validation.TXN_OPERATIONS_MAX);
         if (invalid.isPresent() || (refusal != null && !OF_STATE.contains(refusal.getValue()))) {
             if (isAnswered && !invalid.equals(Optional.ofNullable(refusal).map(Map.Entry::getValue))) wrongRefusal(operation, invalid);
             return;

@@ -217,7 +217,7 @@ class ApiCheckTest {
     }
 
     @Test
-    void a_recent_unobserved_write_is_found_among_more_old_ones_than_states_are_kept() {
+    void a_recent_unobserved_write_is_found_among_a_thousand_old_ones() {
         ok("Put", put("a", "first"), "{}", 2);
         for (int i = 0; i <= 1_100; i++) {
             ended(Event.Type.INFO, "Put", put("a", "v" + i), "timeout");
@@ -228,8 +228,8 @@ class ApiCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"~/a, 1, VALID", "~/c, 0, UNKNOWN"})
-    void a_refusal_can_find_its_cause_after_states_were_dropped(String deletedKey, int deleted, Verdict expected) {
+    @CsvSource({"~/a, 1, VALID", "~/c, 0, wrong-refusal"})
+    void a_refusal_is_decided_beside_a_thousand_indeterminate_writes(String deletedKey, int deleted, String expected) {
         ok("Put", put("a", "1"), "{}", 2);
         for (int i = 0; i <= 1_100; i++) {
             ended(Event.Type.INFO, "Put", put("b", "v" + i), "timeout");
@@ -241,7 +241,7 @@ class ApiCheckTest {
         events.add(new Event(events.size(), events.size(), "slow", "n1", Event.Type.FAIL, refused.f(), refused, "key-not-found", null));
         ok("Range", "{key:'~/c'}", "{}", 3 + deleted);
 
-        assertThat(found()).isEqualTo(expected.name());
+        assertThat(found()).isEqualTo(expected);
     }
 
     @Test
@@ -269,7 +269,21 @@ class ApiCheckTest {
 
         assertThat(found()).isEqualTo("wrong-kvs wrong-deleted");
         assertThat(result().anomalies().get(1).summary())
-                .isEqualTo("In the response to #10 (DeleteRange), deleted is 2; at revision 3 it must be 1.");
+                .isEqualTo("The response to #10 (api-delete-range) is wrong: it has deleted 2 keys from ~/b on, but there are 1.");
+    }
+
+    @Test
+    void the_wrong_response_is_blamed_although_it_misleads_the_search_long_before() {
+        ok("Put", put("a", "1"), "{}", 2);
+        ended(Event.Type.INFO, "Put", put("a", "never"), "timeout");
+        ok("Put", put("b", "2"), "{}", 5);
+        ok("Put", put("b", "3"), "{}", 6);
+        readAll(6, kv("a", "1", 2, 4, 1), kv("b", "3", 5, 6, 2));
+
+        assertThat(result().anomalies()).singleElement().satisfies(anomaly -> {
+            assertThat(anomaly.kind()).isEqualTo("wrong-mod-revision");
+            assertThat(anomaly.impossible().operation()).isEqualTo(8);
+        });
     }
 
     @Test

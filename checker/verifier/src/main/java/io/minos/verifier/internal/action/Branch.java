@@ -2,6 +2,7 @@ package io.minos.verifier.internal.action;
 
 import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.Execution;
+import io.minos.verifier.internal.store.Mismatch.Field;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +33,9 @@ public record Branch(List<Comparison> comparisons, @Nullable Boolean succeeded, 
 
     private void check(Execution execution, boolean claimed, @Nullable Comparison violated) {
         if (claimed && violated != null) {
-            execution.require(false, violated.cell(), () -> "it succeeded, although " + violated + " does not hold");
+            execution.require(false, violated.cell(), Field.SUCCEEDED, () -> "it succeeded, although " + violated + " does not hold");
         } else if (!claimed && violated == null && comparisons.stream().allMatch(one -> one.isDecided(execution))) {
-            execution.require(false, comparisons.isEmpty() ? Cell.REVISION : comparisons.get(0).cell(),
+            execution.require(false, comparisons.isEmpty() ? Cell.REVISION : comparisons.get(0).cell(), Field.SUCCEEDED,
                     () -> "it failed, although its comparisons hold: " + comparisons);
         }
     }

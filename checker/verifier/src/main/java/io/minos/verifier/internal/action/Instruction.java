@@ -3,6 +3,7 @@ package io.minos.verifier.internal.action;
 import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.KeySpan;
+import io.minos.verifier.internal.store.Mismatch.Field;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -81,7 +82,7 @@ public interface Instruction {
     record Malformed(String reason) implements Instruction {
         @Override
         public void perform(Execution execution) {
-            execution.require(false, Cell.REVISION, this::reason);
+            execution.require(false, Cell.REVISION, Field.SHAPE, this::reason);
         }
     }
 

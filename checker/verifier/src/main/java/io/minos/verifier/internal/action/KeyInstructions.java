@@ -5,6 +5,7 @@ import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.KeyEntry;
 import io.minos.verifier.internal.store.KeySpan;
 import io.minos.verifier.internal.store.KeyVersion;
+import io.minos.verifier.internal.store.Mismatch.Field;
 import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.SequentialStore.View;
 import io.minos.verifier.internal.store.StoreContract;
@@ -75,7 +76,7 @@ public final class KeyInstructions {
             List<KeyEntry> held = execution.store().range(keys, View.PRESENT);
             if (deleted != UNSTATED || held.isEmpty()) held = execution.range(keys);
             int count = held.size();
-            execution.require(deleted == UNSTATED || deleted == count, new Cell.OfKey(keys.first()),
+            execution.require(deleted == UNSTATED || deleted == count, new Cell.OfKey(keys.first()), Field.DELETED,
                     () -> "it has deleted " + deleted + " keys from " + keys.first() + " on, but there are " + count);
             held.forEach(entry -> execution.delete(entry.key()));
         }

@@ -4,6 +4,7 @@ import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.KeyEntry;
 import io.minos.verifier.internal.store.KeySpan;
+import io.minos.verifier.internal.store.Mismatch.Field;
 import io.minos.verifier.internal.store.SequentialStore.View;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,8 +52,9 @@ public record RangeQuery(KeySpan keys, long revision, Options options, @Nullable
             KeyEntry held = i < due.size() ? asShown(due.get(i), shown) : null;
             execution.requireEntry((i < due.size() ? due : page.entries).get(i).key(), shown, held);
         }
-        execution.require(page.count == all.size() && page.more == more, new Cell.OfKey(keys.first()),
-                () -> "its count must be " + all.size() + ", and its more must be " + more);
+        var first = new Cell.OfKey(keys.first());
+        execution.require(page.count == all.size(), first, Field.COUNT, () -> "its count is " + page.count + ", and must be " + all.size());
+        execution.require(page.more == more, first, Field.MORE, () -> "its more is " + page.more + ", and must be " + more);
     }
 
     /** Without an order or bounds, etcd stops at the first key beyond the limit, and only then sorts. */

@@ -2,6 +2,7 @@ package io.minos.verifier.internal.action;
 
 import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.Execution;
+import io.minos.verifier.internal.store.Mismatch.Field;
 
 /** The instructions about revisions and compactions. */
 public final class RevisionInstructions {
@@ -31,7 +32,7 @@ public final class RevisionInstructions {
     public record InnerHeader(long revision) implements Instruction {
         @Override
         public void perform(Execution execution) {
-            execution.require(revision == execution.revision(), Cell.REVISION,
+            execution.require(revision == execution.revision(), Cell.REVISION, Field.REVISION,
                     () -> "a part of it has the revision " + revision);
         }
     }

@@ -5,6 +5,7 @@ import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.KeyEntry;
 import io.minos.verifier.internal.store.KeySpan;
 import io.minos.verifier.internal.store.KeyVersion;
+import io.minos.verifier.internal.store.Mismatch;
 import io.minos.verifier.internal.store.Mismatch.Field;
 import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.StoreContract;
@@ -95,13 +96,16 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
             boolean isPassed = isWanted && due.revision() < last;
             Field field = isPassed ? gap : !isWanted || due.key().equals(event.entry.key()) ? Field.OTHER
                     : watched.stream().anyMatch(other -> isSameChange(execution, other, due)) ? Field.EVENT_ORDER : gap;
-            execution.require(false, new Cell.OfKey(isPassed ? due.key() : event.entry.key()), field,
-                    () -> "it delivers " + event + ", but the next change is " + (due == null ? "yet to come" : due));
+            execution.refute(new Mismatch(new Cell.OfKey(isPassed ? due.key() : event.entry.key()), field,
+                    () -> "it delivers " + event + ", but the next change is " + (due == null ? "yet to come" : due))
+                    .inPlaceOf(isWanted ? due : null));
         }
         long complete = ending == Ending.AFTER_HEADER ? revision : ending == Ending.AFTER_LAST_EVENT ? last : 0;
         next = skipUnwanted(execution, log, next, complete);
         KeyVersion missed = next < log.size() && log.get(next).revision() <= complete ? log.get(next) : null;
-        if (missed != null) execution.require(false, new Cell.OfKey(missed.key()), Field.NEXT_EVENT, () -> "it passes over " + missed);
+        if (missed != null) {
+            execution.refute(new Mismatch(new Cell.OfKey(missed.key()), Field.NEXT_EVENT, () -> "it passes over " + missed).inPlaceOf(missed));
+        }
         if (compactRevision != 0) requireCompaction(execution, Math.max(watch.first, last + 1));
         execution.memory().remember(watch.opened, new Cursor(next, last));
     }
@@ -149,7 +153,7 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
         boolean isDue = previous == Previous.REQUIRED && change.previous() != null
                 && !execution.contract().othersCompact();
         execution.require(event.previous != null || !isDue || execution.store().compactRevision() >= change.revision(),
-                Cell.COMPACTION, () -> "it delivers " + event + " without its previous value");
+                Cell.COMPACTION, Field.PREVIOUS, () -> "it delivers " + event + " without its previous value");
     }
 
     private void requireCompaction(Execution execution, long nextRevision) {

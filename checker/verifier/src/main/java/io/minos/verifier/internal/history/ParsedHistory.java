@@ -15,6 +15,10 @@ import java.util.function.Predicate;
  */
 public record ParsedHistory(HistoryHeader header, String fingerprint, long lines, List<RecordedOperation> operations,
         List<Disturbance> disturbances, Map<String, Long> responses) {
+    public ParsedHistory with(List<RecordedOperation> others) {
+        return new ParsedHistory(header, fingerprint, lines, others, disturbances, responses);
+    }
+
     /**
      * Returns whether the store has revisions. Unless the first line says so or denies it, the store has none only if
      * writes were acknowledged and none has one. A single response without a revision says nothing about revisions.

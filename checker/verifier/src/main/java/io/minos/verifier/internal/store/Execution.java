@@ -196,7 +196,12 @@ public final class Execution {
     }
 
     public void require(boolean holds, Cell cell, Mismatch.Field field, Supplier<String> reason) {
-        if (!holds && !isWaived.test(cell)) throw new Mismatch(cell, field, reason);
+        if (!holds) refute(new Mismatch(cell, field, reason));
+    }
+
+    /** Throws the mismatch unless its cell is waived. */
+    public void refute(Mismatch mismatch) {
+        if (!isWaived.test(mismatch.cell())) throw mismatch;
     }
 
     /** Requires that a response shows a key as the store holds it. Null stands for a key that is absent. */

@@ -1,6 +1,7 @@
 package io.minos.verifier.internal.store;
 
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Says that a step is impossible in the present state. A search meets millions of these, so they have no stack. */
 public final class Mismatch extends RuntimeException {
@@ -10,7 +11,13 @@ public final class Mismatch extends RuntimeException {
         REVISION,
         /** No write is left that could bring the store to the revision in the header. */
         GAP,
-        PRESENCE, VALUE, MOD, CREATE, VERSION, LEASE,
+        PRESENCE, VALUE, MOD, CREATE, VERSION, LEASE, COUNT, MORE, DELETED, SUCCEEDED,
+        /** The response does not fit its request, in any state. */
+        SHAPE,
+        /** The store had to refuse the request. */
+        SUCCESS,
+        /** The store had no cause for the error. */
+        REFUSAL,
         /** A watch has left out the first change that it had to deliver. */
         FIRST_EVENT,
         /** A watch has left out a later change. */
@@ -25,6 +32,7 @@ public final class Mismatch extends RuntimeException {
     private final Cell cell;
     private final Field field;
     private final Supplier<String> reason;
+    private @Nullable KeyVersion due;
 
     /** @param cell a part of the state that must be different for the step to be possible */
     public Mismatch(Cell cell, Supplier<String> reason) {
@@ -40,6 +48,16 @@ public final class Mismatch extends RuntimeException {
 
     public static void unless(boolean holds, Cell cell, Supplier<String> reason) {
         if (!holds) throw new Mismatch(cell, reason);
+    }
+
+    /** Names the change that a watch had to deliver next. */
+    public Mismatch inPlaceOf(@Nullable KeyVersion change) {
+        due = change;
+        return this;
+    }
+
+    public @Nullable KeyVersion due() {
+        return due;
     }
 
     public Cell cell() {

@@ -4,9 +4,8 @@ import io.minos.checker.model.etcd.Request.Txn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** The sequential specification: a store and a request give an answer and the store after it. */
+/** An independent twin of the verifier's store: a store and a request give an answer and the store after it. */
 public final class Etcd {
     private static final long TTL_SECONDS_MAX = 9_000_000_000L;
     /** One and a half times the election timeout of 1 s, in whole seconds (etcdserver/server.go, minTTL). */
@@ -18,13 +17,13 @@ public final class Etcd {
 
     /** Empty: this ends etcd 3.4 (apply.go, applyTxn), as a put does that keeps the value or the lease of a key which the same transaction has deleted. */
     public static Optional<Step> step(Store store, Request request) {
-        Optional<EtcdError> refusal = Validation.of(request).or(() -> refused(store, request));
+        Optional<EtcdError> refusal = Validation.of(request, Validation.TXN_OPERATIONS_MAX).or(() -> refused(store, request));
         if (refusal.isPresent()) return Optional.of(new Step(new Answer.Refused(refusal.get()), store));
         if (request instanceof Request.Compaction compaction) return Optional.of(new Step(new Answer.Compaction(store.revision()), store.compacted(compaction.revision())));
         if (request instanceof Request.LeaseGrant grant) return Optional.of(grant(store, grant));
         if (request instanceof Request.LeaseRevoke revoke) return Optional.of(revoke(store, revoke));
         Transaction transaction = new Transaction(store);
-        Answer answer = answer(transaction, request, new Transaction(store), null);
+        Answer answer = answer(transaction, request, new Transaction(store));
         if (transaction.keptNothing()) return Optional.empty();
         Store after = transaction.store();
         return Optional.of(new Step(answer instanceof Answer.Txn txn ? new Answer.Txn(after.revision(), txn.succeeded(), txn.answers()) : answer, after));
@@ -71,7 +70,7 @@ public final class Etcd {
     }
 
     private static Optional<EtcdError> kept(Store store, Request.Put put) {
-        return put.keeps() && new Transaction(store).get(put.key()).isEmpty() ? Optional.of(EtcdError.KEY_NOT_FOUND) : Optional.empty();
+        return Transaction.keeps(put) && new Transaction(store).get(put.key()).isEmpty() ? Optional.of(EtcdError.KEY_NOT_FOUND) : Optional.empty();
     }
 
     /** The operations that will be done, those of transactions within it among them, each in its place. */
@@ -90,7 +89,7 @@ public final class Etcd {
 
     private static boolean succeeds(Transaction before, Txn txn) {
         for (Compare compare : txn.compares()) {
-            if (!compare.holds(before)) return false;
+            if (!holds(compare, before)) return false;
         }
         return true;
     }
@@ -107,20 +106,37 @@ public final class Etcd {
                 .flatMap(range -> future(store, range.revision()).or(() -> compacted(store, range.revision())).stream()).findFirst();
     }
 
-    /**
-     * @param before what compares look at: the state before all of it
-     * @param observed the response to follow where a range has several right ones; null: the one that etcd 3.4 gives
-     */
-    static Answer answer(Transaction transaction, Request request, Transaction before, @Nullable Answer observed) {
-        if (request instanceof Request.Range range) return transaction.range(range, observed instanceof Answer.Range shown ? shown : null);
+    /** @param before what compares look at: the state before all of it */
+    private static Answer answer(Transaction transaction, Request request, Transaction before) {
+        if (request instanceof Request.Range range) return transaction.range(range);
         if (request instanceof Request.DeleteRange delete) return transaction.delete(delete);
         if (request instanceof Request.Put put) return transaction.put(put);
         Txn txn = (Txn) request;
-        List<Answer> parts = observed instanceof Answer.Txn shown ? shown.answers() : List.of();
         List<Answer> answers = new ArrayList<>();
-        for (Request operation : branch(before, txn)) {
-            answers.add(answer(transaction, operation, before, answers.size() < parts.size() ? parts.get(answers.size()) : null));
-        }
+        for (Request operation : branch(before, txn)) answers.add(answer(transaction, operation, before));
         return new Answer.Txn(0, succeeds(before, txn), answers);
+    }
+
+    /** A value is not comparable with none: then it does not hold, not even as unequal. */
+    private static boolean holds(Compare compare, Transaction before) {
+        List<KeyValue> kvs = before.in(compare.range());
+        return kvs.isEmpty() ? compare.target() != Compare.Target.VALUE && holds(compare, Transaction.NONE)
+                : kvs.stream().allMatch(kv -> holds(compare, kv));
+    }
+
+    private static boolean holds(Compare compare, KeyValue kv) {
+        int order = switch (compare.target()) {
+            case VERSION -> Long.compare(kv.version(), compare.number());
+            case CREATE -> Long.compare(kv.create(), compare.number());
+            case MOD -> Long.compare(kv.mod(), compare.number());
+            case LEASE -> Long.compare(kv.lease(), compare.number());
+            case VALUE -> kv.value().compareTo(compare.value());
+        };
+        return switch (compare.result()) {
+            case EQUAL -> order == 0;
+            case NOT_EQUAL -> order != 0;
+            case LESS -> order < 0;
+            case GREATER -> order > 0;
+        };
     }
 }

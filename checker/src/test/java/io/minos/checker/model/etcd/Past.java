@@ -21,10 +21,6 @@ final class Past {
         return new Past(new KeyValue(newest.key(), "", 0, revision, 0, 0), this);
     }
 
-    Past withoutEarlier() {
-        return before == null ? this : new Past(newest, null);
-    }
-
     Optional<KeyValue> newest() {
         return there(newest);
     }

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes of one store that are all of one revision, each seeing those before it (etcdserver/apply.go). */
 final class Transaction {
+    /** What compares see of a key that is not there. */
+    static final KeyValue NONE = new KeyValue("", "", 0, 0, 0, 0);
+
     private final Store store;
     /** Null while nothing is changed. */
     private @Nullable TreeMap<String, Past> changed;
@@ -70,10 +73,10 @@ final class Transaction {
 
     Answer.Put put(Request.Put put) {
         Optional<KeyValue> before = get(put.key());
-        keptNothing |= put.keeps() && before.isEmpty();
+        keptNothing |= keeps(put) && before.isEmpty();
         long revision = store.revision() + 1;
-        String value = put.ignoreValue() ? before.orElse(KeyValue.NONE).value() : put.value();
-        long lease = put.ignoreLease() ? before.orElse(KeyValue.NONE).lease() : put.lease();
+        String value = put.ignoreValue() ? before.orElse(NONE).value() : put.value();
+        long lease = put.ignoreLease() ? before.orElse(NONE).lease() : put.lease();
         long create = before.map(KeyValue::create).orElse(revision);
         long version = before.map(KeyValue::version).orElse(0L) + 1;
         change(put.key(), new Past(new KeyValue(put.key(), value, create, revision, version, lease), keys().get(put.key())));
@@ -95,22 +98,25 @@ final class Transaction {
         change(kv.key(), keys().get(kv.key()).deleted(store.revision() + 1));
     }
 
-    /** @param observed the response to follow where several are right, and for a revision of the past, which the caller checks */
-    Answer.Range range(Request.Range range, Answer.@Nullable Range observed) {
-        if (observed != null && range.revision() > 0) return new Answer.Range(revision(), observed.kvs(), observed.more(), observed.count());
-        List<String> tieBreak = observed == null ? List.of() : observed.kvs().stream().map(KeyValue::key).toList();
+    Answer.Range range(Request.Range range) {
         List<KeyValue> all = in(range.range(), range.revision() <= 0 ? Long.MAX_VALUE : range.revision());
         if (range.countOnly()) return new Answer.Range(revision(), List.of(), false, all.size());
-        List<KeyValue> kvs = new ArrayList<>(all.stream().filter(range.bounds()::admit).limit(looksNoFurther(range) ? range.limit() + 1 : Long.MAX_VALUE).toList());
+        List<KeyValue> kvs = new ArrayList<>(all.stream().filter(kv -> admit(range.bounds(), kv)).limit(looksNoFurther(range) ? range.limit() + 1 : Long.MAX_VALUE).toList());
         Comparator<KeyValue> order = order(range.target());
-        kvs.sort((range.order() == Request.SortOrder.DESCEND ? order.reversed() : order)
-                .thenComparingInt(kv -> tieBreak.contains(kv.key()) ? tieBreak.indexOf(kv.key()) : tieBreak.size()));
+        kvs.sort(range.order() == Request.SortOrder.DESCEND ? order.reversed() : order);
         boolean more = range.limit() > 0 && kvs.size() > range.limit();
         List<KeyValue> shown = more ? kvs.subList(0, (int) range.limit()) : kvs;
-        if (!range.keysOnly()) return new Answer.Range(revision(), shown, more, all.size());
-        // Since 3.7 etcd answers from its index, which has no leases (kvstore_txn.go, FastKeysOnly).
-        boolean leases = observed == null || observed.kvs().stream().anyMatch(kv -> kv.lease() != 0);
-        return new Answer.Range(revision(), shown.stream().map(kv -> kv.keyOnly(leases)).toList(), more, all.size());
+        return new Answer.Range(revision(), !range.keysOnly() ? shown
+                : shown.stream().map(kv -> new KeyValue(kv.key(), "", kv.create(), kv.mod(), kv.version(), kv.lease())).toList(), more, all.size());
+    }
+
+    private static boolean admit(Request.Bounds bounds, KeyValue kv) {
+        return kv.mod() >= bounds.minMod() && (bounds.maxMod() == 0 || kv.mod() <= bounds.maxMod())
+                && kv.create() >= bounds.minCreate() && (bounds.maxCreate() == 0 || kv.create() <= bounds.maxCreate());
+    }
+
+    static boolean keeps(Request.Put put) {
+        return put.ignoreValue() || put.ignoreLease();
     }
 
     /** Without an order etcd stops at the first key beyond the limit; and sorts, all the same, what it has by then if the target is not the key. */

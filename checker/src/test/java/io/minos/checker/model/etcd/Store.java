@@ -32,11 +32,6 @@ public final class Store {
         return new Store(new TreeMap<>(), 1, NEVER_COMPACTED, new TreeMap<>());
     }
 
-    /** Returns a store that holds these keys and has forgotten how they came about. */
-    static Store holding(SortedMap<String, Past> keys, long revision) {
-        return new Store(keys, revision, NEVER_COMPACTED, new TreeMap<>());
-    }
-
     public long revision() {
         return revision;
     }
