@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the places at which a text says that a secret follows, such as {@code --password=} or a URL's user. */
 final class SecretPlaces {
@@ -52,6 +54,11 @@ final class SecretPlaces {
     /** These stand for a secret, or are the value of a setting. */
     private static final Pattern NO_SECRET = Pattern.compile("(?s)\\P{Alnum}*|\\$[{(A-Z_].*|\\$[a-z_]+|\\{[\\w-]+}?"
             + "|[\\[{]\\w+:.*|&(?:quot|#39);.*|" + Secrets.PREFIX + "\\w+\\W?|true|false|null|none|simple|jwt(?:,.*)?");
+    private static final int LETTER_BITS = 7;
+    private static final int CASE_BIT = 'a' - 'A';
+    private static final int PAIRS = 1 << (2 * LETTER_BITS);
+    /** The parts of names and the words of options, by their first two letters. */
+    private static final String[][] WORDS_BY_PAIR = wordsByPair();
     private static final int WORD_MAX = 800;
     private static final String ENDS_OF_WORD = " \t\r\n\"'<>`";
 
@@ -66,27 +73,44 @@ final class SecretPlaces {
         return !NO_SECRET.matcher(value).matches();
     }
 
-    /** Patterns run only where one of their words occurs, since a log may have hundreds of megabytes. */
+    /** Patterns run only where one of their words occurs, which one pass finds, since a log may have hundreds of megabytes. */
     static List<Place> in(String text) {
-        char[] letters = text.toCharArray();
-        for (int i = 0; i < letters.length; i++) {
-            if (letters[i] >= 'A' && letters[i] <= 'Z') letters[i] += 'a' - 'A';
-        }
-        String lower = new String(letters);
         List<Place> places = new ArrayList<>();
-        for (String part : PARTS_OF_NAMES) {
-            int at = lower.indexOf(part);
-            while (at >= 0) at = lower.indexOf(part, afterName(text, at, places));
-        }
-        OPTIONS.forEach((word, option) -> {
-            for (int from = lower.indexOf(word); from >= 0; from = lower.indexOf(word, from + 1)) {
-                Matcher found = option.matcher(text).useTransparentBounds(true).region(from, text.length());
-                if (found.lookingAt()) add(found, "password", true, places);
+        int nameEnd = 0;
+        int addressEnd = 0;
+        int pair = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (letter == '@' && i >= addressEnd) addressEnd = inAddress(text, i, places);
+            pair = pair(pair, letter);
+            String[] words = WORDS_BY_PAIR[pair];
+            if (words == null) continue;
+            int at = i - 1;
+            for (String word : words) {
+                if (!text.regionMatches(true, at, word, 0, word.length())) continue;
+                Pattern option = OPTIONS.get(word);
+                if (option != null) {
+                    Matcher found = option.matcher(text).useTransparentBounds(true).region(at, text.length());
+                    if (found.lookingAt()) add(found, "password", true, places);
+                } else if (at >= nameEnd) {
+                    nameEnd = afterName(text, at, places);
+                }
             }
-        });
-        int at = text.indexOf('@');
-        while (at >= 0) at = text.indexOf('@', inAddress(text, at, places));
+        }
         return places;
+    }
+
+    /** Returns a number for the last two letters, whatever their case. Other letters may have the same number. */
+    private static int pair(int before, char letter) {
+        return ((before << LETTER_BITS) | ((letter | CASE_BIT) & Byte.MAX_VALUE)) & (PAIRS - 1);
+    }
+
+    private static String[][] wordsByPair() {
+        String[][] byPair = new String[PAIRS][];
+        Stream.concat(PARTS_OF_NAMES.stream(), OPTIONS.keySet().stream())
+                .collect(Collectors.groupingBy(word -> pair(pair(0, word.charAt(0)), word.charAt(1))))
+                .forEach((pair, words) -> byPair[pair] = words.toArray(String[]::new));
+        return byPair;
     }
 
     /** Looks at the name that has this position, and returns its end. */
