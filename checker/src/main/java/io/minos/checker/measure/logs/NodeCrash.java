@@ -81,9 +81,17 @@ public final class NodeCrash {
         return shown.map(one -> new NodeCrash(history, anomaly, one));
     }
 
-    /** Returns the anomaly with a title that says in which situation its node crashed, if that is a special one. */
+    /** Returns the anomaly with the situation in which its node crashed as its title, and with the file that has lost data. */
     public static Anomaly titled(String check, Anomaly anomaly, History history) {
-        return of(check, anomaly, history).flatMap(NodeCrash::title).map(anomaly::worded).orElse(anomaly);
+        return of(check, anomaly, history).map(crash -> crash.withFile(crash.title().map(anomaly::worded).orElse(anomaly))).orElse(anomaly);
+    }
+
+    private Anomaly withFile(Anomaly titled) {
+        Crash crash = titled.crash();
+        NodeExcerpt excerpt = titled.excerpt();
+        if (crash == null || excerpt == null || !failedAtStart(exit)) return titled;
+        return new TouchedFiles(exit.node(), exit.logged(), excerpt.lines()).culprit(faultsBefore())
+                .map(file -> titled.showing(excerpt, new Crash(crash.message(), crash.frame(), file))).orElse(titled);
     }
 
     private Optional<AnomalyKind> title() {

@@ -11,6 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,13 +28,14 @@ record TouchedFiles(String node, String message, List<String> lines) {
     private static final int FILES_MAX = 5;
     private static final int QUOTATIONS_MAX = 2;
     private static final int STEM_LENGTH_MIN = 3;
+    /** The greatest distance at which the fatal message itself names a file. */
+    private static final int NAMED = 1;
 
     List<Clue> clues(List<RecordedFault> faults) {
         List<Clue> clues = new ArrayList<>();
         List<RecordedFault> cuts = faults.stream().filter(one -> one.hadOn(node, FaultTrait.LOSES_UNSYNCED_DATA))
                 .toList();
-        List<DroppedChange> dropped = faults.stream().flatMap(fault -> fault.droppedChanges().stream())
-                .filter(change -> change.node().equals(node)).toList();
+        List<DroppedChange> dropped = dropped(faults);
         // A real file system does not tell what it has dropped.
         if (dropped.stream().anyMatch(change -> change.kind() != DroppedChange.Kind.UNKNOWN)) {
             clues.add(clue((cuts.size() > 1 ? "The power cuts" : "The power cut")
@@ -40,6 +44,22 @@ record TouchedFiles(String node, String message, List<String> lines) {
         List<String> quotations = faults.stream().flatMap(this::quotations).toList();
         quotations.stream().skip(Math.max(0, quotations.size() - QUOTATIONS_MAX)).map(this::clue).forEach(clues::add);
         return clues;
+    }
+
+    private List<DroppedChange> dropped(List<RecordedFault> faults) {
+        return faults.stream().flatMap(fault -> fault.droppedChanges().stream()).filter(change -> change.node().equals(node)).toList();
+    }
+
+    /** Returns the one file that lost data and fits the last words best, unless these name it already. */
+    Optional<String> culprit(List<RecordedFault> faults) {
+        Map.Entry<Integer, Set<String>> nearest = dropped(faults).stream().collect(Collectors.groupingBy(this::distance, TreeMap::new,
+                Collectors.mapping(change -> NodeLogs.withoutNumbers(change.pathAfterCrash()), Collectors.toSet()))).firstEntry();
+        return nearest == null || nearest.getKey() <= NAMED || nearest.getValue().size() > 1 ? Optional.empty()
+                : nearest.getValue().stream().filter(path -> !path.equals(DroppedChange.OTHER_FILES)).findFirst();
+    }
+
+    private int distance(DroppedChange change) {
+        return Math.min(distance(change.path()), distance(change.to()));
     }
 
     private Stream<String> quotations(RecordedFault fault) {
@@ -58,7 +78,7 @@ record TouchedFiles(String node, String message, List<String> lines) {
     private String list(List<DroppedChange> dropped) {
         Map<String, List<DroppedChange>> byFile = dropped.stream()
                 .filter(change -> change.kind() != DroppedChange.Kind.UNKNOWN)
-                .sorted(Comparator.comparingInt(change -> Math.min(distance(change.path()), distance(change.to()))))
+                .sorted(Comparator.<DroppedChange>comparingInt(this::distance))
                 .collect(Collectors.groupingBy(DroppedChange::pathAfterCrash, LinkedHashMap::new,
                         Collectors.toList()));
         return byFile.entrySet().stream().limit(FILES_MAX).map(file ->
@@ -87,7 +107,7 @@ record TouchedFiles(String node, String message, List<String> lines) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         String lasting = name.replaceFirst("\\.[^.]*$", "");
         if (names(message, name)) return 0;
-        if (names(message, lasting)) return 1;
+        if (names(message, lasting)) return NAMED;
         if (lines.stream().anyMatch(line -> names(line, name))) return 2;
         String words = message.toLowerCase(Locale.ROOT);
         return Pattern.compile("[^a-z]+").splitAsStream(path.toLowerCase(Locale.ROOT))

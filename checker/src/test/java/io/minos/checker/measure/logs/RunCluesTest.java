@@ -188,6 +188,21 @@ class RunCluesTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            unexpected EOF       | wal/17.log | wal/18.log | wal/#.log
+            unexpected EOF       | wal/17.log | index      | ""
+            the index is damaged | wal/17.log | index.db   | ""
+            a snap is damaged    | wal/17.log | snap/3.db  | snap/#.db
+            """)
+    void a_crash_has_the_one_file_that_lost_data_unless_its_message_names_it(String message, String one, String other, String file) {
+        restart("'crashes','loses-unsynced-data'", 137,
+                "{'what':'disk','node':'n1','dropped':[{'change':'write','path':'" + one + "'},{'change':'write','path':'" + other + "'}]}");
+        crash("panic: " + message);
+
+        assertThat(anomaly().crash().file()).isEqualTo(file);
+    }
+
+    @ParameterizedTest
     @CsvSource({"fills-disk, VALID", "stalls, UNKNOWN"})
     void redis_may_stop_at_a_short_write_only_if_its_disk_is_full(String trait, Verdict expected) {
         ((ObjectNode) events.getFirst().value()).put("target", "redis");

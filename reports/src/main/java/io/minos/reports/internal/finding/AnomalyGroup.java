@@ -24,6 +24,11 @@ record AnomalyGroup(List<ListedAnomaly> members) {
     /** Two checks see one event within this time. */
     private static final long NEAR_NANOS = Duration.ofSeconds(2).toNanos();
 
+    /** Returns the file whose lost data has caused its crash; empty if none is known. */
+    String file() {
+        return members.stream().map(each -> CrashText.file(each.anomaly())).filter(file -> !file.isEmpty()).findFirst().orElse("");
+    }
+
     ListedAnomaly head() {
         return members.get(0);
     }
@@ -61,7 +66,8 @@ record AnomalyGroup(List<ListedAnomaly> members) {
         ListedAnomaly other = symptom.head();
         if (head().anomaly().crash() != null && other.anomaly().crash() != null) {
             return members.stream().map(ListedAnomaly::anomaly).map(CrashText::identity)
-                    .anyMatch(CrashText.identity(other.anomaly())::equals);
+                    .anyMatch(CrashText.identity(other.anomaly())::equals) && (head().anomaly().looksLike() != null
+                    || file().isEmpty() || symptom.file().isEmpty() || file().equals(symptom.file()));
         }
         if (head().anomaly().looksLike() != null || onset().isEmpty() || symptom.onset().isEmpty()) {
             return mayExplain(symptom, all);

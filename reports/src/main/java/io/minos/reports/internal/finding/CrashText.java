@@ -47,6 +47,12 @@ public final class CrashText {
         return crash == null ? "" : crash.frame();
     }
 
+    /** Returns the file whose lost data has caused the crash; empty if none is known. */
+    static String file(Anomaly anomaly) {
+        Crash crash = anomaly.crash();
+        return crash == null ? "" : crash.file();
+    }
+
     /** Returns the message and the frame, which together tell one crash from another. */
     static String identity(Anomaly anomaly) {
         return message(anomaly) + (frame(anomaly).isEmpty() ? "" : " at " + frame(anomaly));

@@ -20,6 +20,8 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
 
     /** This joins a cause with an operation, to form a fact. */
     static final String IN = " in ";
+    /** This joins a crash with the file whose lost data has caused it. */
+    static final String LOST_FROM = ", with data lost from ";
 
     /**
      * The anomalies of a finding that have one cause and one fingerprint.

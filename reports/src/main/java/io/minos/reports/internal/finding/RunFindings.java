@@ -17,6 +17,7 @@ import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.plot.Markup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,7 +59,7 @@ public final class RunFindings {
         this.judgement = judgement;
         Map<Boolean, List<ListedAnomaly>> isKnown =
                 all.stream().collect(Collectors.partitioningBy(each -> each.anomaly().looksLike() != null));
-        List<AnomalyGroup> known = by(isKnown.getOrDefault(true, List.of()), RunFindings::name);
+        List<AnomalyGroup> known = by(isKnown.getOrDefault(true, List.of()), each -> name(each));
         List<ListedAnomaly> others = isKnown.getOrDefault(false, List.of());
         joined(known, by(others, ListedAnomaly::released), (finding, symptom) -> finding.mayExplain(symptom, all))
                 .forEach(group -> group.members().forEach(each -> olderHeads.put(each.anomaly(), group.head())));
@@ -74,7 +75,7 @@ public final class RunFindings {
 
     private static List<AnomalyGroup> symptoms(List<ListedAnomaly> anomalies) {
         return by(anomalies, each -> List.of(each.cause(), each.kind(), each.isNeverAdded(), each.relaxations(),
-                CrashText.identity(each.anomaly())));
+                CrashText.identity(each.anomaly()), CrashText.file(each.anomaly())));
     }
 
     private static List<AnomalyGroup> by(List<ListedAnomaly> anomalies, Function<ListedAnomaly, Object> key) {
@@ -99,6 +100,12 @@ public final class RunFindings {
         }
         findings.sort(Comparator.comparing(AnomalyGroup::head, GRAVEST_FIRST));
         return findings;
+    }
+
+    private static String name(AnomalyGroup finding) {
+        ListedAnomaly head = finding.head();
+        boolean hasFile = head.isCrash() && head.anomaly().looksLike() == null && !finding.file().isEmpty();
+        return name(head) + (hasFile ? RunFinding.LOST_FROM + Markup.visible(finding.file()) : "");
     }
 
     private static String name(ListedAnomaly head) {
@@ -196,7 +203,7 @@ public final class RunFindings {
         Map<String, RunFinding> byId = new LinkedHashMap<>();
         for (AnomalyGroup group : groups) {
             List<RunFinding.Sign> signs = signs(group);
-            String id = name(group.head());
+            String id = name(group);
             byId.merge(id, new RunFinding(id, store, group.head().anomaly().looksLike(), signs),
                     (first, next) -> new RunFinding(id, store, first.knownBug(),
                             Stream.concat(first.symptoms().stream(), signs.stream()).toList()));
@@ -233,7 +240,8 @@ public final class RunFindings {
                                 && (each.seenNanos() < firstFaultNanos || firstFaultNanos == ListedAnomaly.NO_TIME),
                         needsFacts ? facts(finding, symptom, each).stream().filter(holds).toList() : List.of(),
                         Stream.of(causeWithin(older, each, ListedAnomaly::released), each.kind(),
-                                causeWithin(head, each, ListedAnomaly::cutCause)).filter(holds).distinct().toList(),
+                                causeWithin(head, each, ListedAnomaly::cutCause),
+                                each.cause().equals(head.cause()) && !finding.file().isEmpty() ? name(finding) : each.kind()).filter(holds).distinct().toList(),
                         each.isNeverAdded() && older.rule().name().equals(AnomalyGroup.LOSS) ? ""
                                 : older.anomaly().looksLike() == null ? older.released() : name(older),
                         needsFacts ? each.origin().map(Origin::explanations).orElse(List.of()) : List.of(),

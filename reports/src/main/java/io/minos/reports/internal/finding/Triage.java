@@ -71,7 +71,19 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
                                 + ", whose entry in the baseline does not list it.");
             }
         }));
+        foldCrashesWithoutFile(fresh);
         return new Triage(baseline, List.copyOf(fresh.values()), List.copyOf(known.values()), List.copyOf(unused));
+    }
+
+    /** A power cut that has damaged several files names none, and is no further bug beside a run that names one. */
+    private static void foldCrashesWithoutFile(Map<List<String>, Item> items) {
+        for (Item vague : List.copyOf(items.values())) {
+            items.values().stream().filter(named -> named.id().startsWith(vague.id() + RunFinding.LOST_FROM)
+                    && named.finding().store().equals(vague.finding().store())).findFirst().ifPresent(named -> {
+                        vague.runs().stream().filter(run -> !named.runs().contains(run)).forEach(named.runs()::add);
+                        items.values().remove(vague);
+                    });
+        }
     }
 
     private static void add(Map<List<String>, Item> items, RunFinding finding, String run, String note) {

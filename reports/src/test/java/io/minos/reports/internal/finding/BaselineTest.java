@@ -53,6 +53,25 @@ class BaselineTest {
                 new Baseline.Accepted("lost-write", "toy", List.of("lost-watch-event"), "too", "2030-01-01"));
     }
 
+    private static Violating crash(String file) {
+        return new Violating().crashing("n1", "unexpected EOF", file);
+    }
+
+    @Test
+    void a_crash_for_another_file_is_another_finding() {
+        assertThat(crash("wal").crashing("n2", "unexpected EOF", "").crashing("n3", "unexpected EOF", "index").ids())
+                .containsExactly("crash: unexpected EOF, with data lost from wal", "crash: unexpected EOF, with data lost from index");
+        assertThat(accepting(crash("wal"), "").exitCode(crash("wal").run())).isZero();
+        assertThat(accepting(crash("wal"), "").exitCode(crash("index").run())).isEqualTo(1);
+    }
+
+    @Test
+    void a_crash_without_a_file_stands_for_any_file() {
+        assertThat(accepting(crash(""), "").exitCode(crash("index").run())).isZero();
+        assertThat(Triage.of(Map.of("1", RunFindings.of(crash("").run()), "2", RunFindings.of(crash("wal").run())), Baseline.NONE).fresh())
+                .singleElement().satisfies(item -> assertThat(item.runs()).containsExactlyInAnyOrder("1", "2"));
+    }
+
     @Test
     void a_symptom_that_needed_a_fault_is_new_without_one() {
         Violating early = loss().at(2, "linearizable-register/nonlinearizable");

@@ -2,8 +2,10 @@ package io.minos.reports.internal.finding;
 
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Crash;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.KnownBug;
+import io.minos.checker.verdict.NodeExcerpt;
 import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -31,6 +33,12 @@ final class Violating {
 
     Violating like(String bug, int second, String kind) {
         return add(second, kind, "like " + bug, new KnownBug(bug, "it goes wrong", List.of(), ""));
+    }
+
+    Violating crashing(String node, String message, String file) {
+        anomalies.computeIfAbsent("node-logs", check -> new ArrayList<>()).add(new Anomaly("panic", node + " logged: " + message, null, List.of(), List.of())
+                .showing(new NodeExcerpt(node, message, List.of(message)), new Crash(message, "", file)));
+        return this;
     }
 
     Violating undecided() {
