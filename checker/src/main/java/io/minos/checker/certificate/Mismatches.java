@@ -8,6 +8,7 @@ import io.minos.checker.certificate.search.SearchResult.Obstacle;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.verifier.internal.action.WatchDelivery;
+import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.history.RecordedOperation.Outcome;
@@ -17,12 +18,15 @@ import io.minos.verifier.internal.replay.Replay;
 import io.minos.verifier.internal.replay.ReplayScope;
 import io.minos.verifier.internal.replay.RunCertificate.Claim;
 import io.minos.verifier.internal.store.Cell;
+import io.minos.verifier.internal.store.Execution;
 import io.minos.verifier.internal.store.Mismatch;
 import io.minos.verifier.internal.store.SequentialStore;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +34,19 @@ import org.jspecify.annotations.Nullable;
  * The responses that no exact order explains. The wrong response is the first one with which the history has no order,
  * because the search looks ahead and may stop at an earlier one. The search then goes on as if that response had been
  * lost, so one violation hides no later one. A watch ends with its first wrong response.
+ *
+ * <p>Each response costs a few searches, and one bug can make thousands wrong. So when a kind of operation is wrong in
+ * the same field a second time, all others that look like it are taken out at once, without being reported.
  */
 public final class Mismatches {
-    private static final int MISMATCHES_MAX = 10;
+    private static final int MISMATCHES_MAX = 20;
+
+    private record Symptom(String f, Mismatch.Field field) {}
 
     private final Predicate<RecordedOperation> isSuspect;
     private final Budget budget;
     private final List<DeadEnd> all = new ArrayList<>();
+    private final Set<Symptom> symptoms = new HashSet<>();
     private ParsedHistory rest;
     private @Nullable String doubt;
 
@@ -58,6 +68,7 @@ public final class Mismatches {
                 Failed first = first(failed);
                 all.add(new DeadEnd(history, rest, first));
                 rest = without(one -> isPartOf(one, first.obstacle().operation()));
+                if (!symptoms.add(new Symptom(first.obstacle().operation().f(), first.obstacle().cause().field()))) dropRepetitions();
             }
         }
     }
@@ -118,7 +129,7 @@ public final class Mismatches {
         var replay = new Replay(new ReplayScope(upTo(culprit), Claim.WHOLE, Allowances.NONE));
         SequentialStore store = replay.store();
         var own = new CertificateStep.Perform(culprit.id());
-        long before = culprit.revision() - (CertificateSearch.certainlyChangesKeys(culprit.instruction()) ? 1 : 0);
+        long before = revisionBefore(culprit);
         try {
             for (CertificateStep step : order.stream().takeWhile(one -> !one.equals(own)).toList()) {
                 int mark = store.journal().mark();
@@ -133,6 +144,55 @@ public final class Mismatches {
         } catch (Mismatch mismatch) {
             return mismatch;
         }
+    }
+
+    /** Compares each response with an order of the requests alone, and takes out those that have a known symptom. */
+    private void dropRepetitions() {
+        Predicate<RecordedOperation> claims = one -> one.outcome() == Outcome.ANSWERED && isSuspect.test(one)
+                && one.family() != OperationFamily.COMPACTIONS;
+        ParsedHistory requests = withoutClaims(claims);
+        if (!(search(requests, true) instanceof Found found)) return;
+        var replay = new Replay(new ReplayScope(requests, Claim.WHOLE, Allowances.NONE));
+        found.steps().forEach(replay::take);
+        List<RecordedOperation> responses = rest.operations().stream().filter(claims).toList();
+        replay.store().advanceTo(responses.stream().mapToLong(one -> one.instruction() instanceof WatchDelivery delivery
+                ? delivery.revision() : one.revision()).reduce(replay.store().revision(), Math::max));
+        Set<Long> repetitions = new HashSet<>();
+        Set<Long> endedWatches = new HashSet<>();
+        for (RecordedOperation response : responses) {
+            long watch = response.instruction() instanceof WatchDelivery delivery ? delivery.watch().opened() : -1;
+            if (endedWatches.contains(watch) || hasKnownSymptom(response, replay)) {
+                repetitions.add(response.id());
+                if (watch >= 0) endedWatches.add(watch);
+            }
+        }
+        rest = withoutClaims(one -> repetitions.contains(one.id()));
+    }
+
+    private boolean hasKnownSymptom(RecordedOperation response, Replay ended) {
+        Execution execution = ended.execution(response.id());
+        if (response.revision() != 0) execution.seeing(SequentialStore.View.ofRevision(revisionBefore(response)));
+        int mark = ended.store().journal().mark();
+        try {
+            response.instruction().perform(execution);
+            return response.refusal() != null && all.stream().anyMatch(known -> known.operation().f().equals(response.f())
+                    && response.refusal().equals(known.operation().refusal()));
+        } catch (Mismatch mismatch) {
+            return symptoms.contains(new Symptom(response.f(), mismatch.field()));
+        } finally {
+            if (response.writes()) ended.store().journal().undoTo(mark);
+        }
+    }
+
+    private static long revisionBefore(RecordedOperation response) {
+        return response.revision() - (CertificateSearch.certainlyChangesKeys(response.instruction()) ? 1 : 0);
+    }
+
+    /** A write keeps its revision and its time, and says nothing else. */
+    private ParsedHistory withoutClaims(Predicate<RecordedOperation> isChosen) {
+        return rest.with(rest.operations().stream().filter(one -> !isChosen.test(one) || (one.mayTakeEffect() && one.writes()))
+                .map(one -> !isChosen.test(one) ? one : new RecordedOperation(one.id(), one.f(), one.family(), one.outcome(),
+                        one.invoked(), one.completed(), one.revision(), false, null, one.instruction().request())).toList());
     }
 
     private ParsedHistory upTo(RecordedOperation last) {

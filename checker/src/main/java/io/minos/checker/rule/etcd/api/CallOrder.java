@@ -71,7 +71,7 @@ public final class CallOrder {
             if (deadEnd.operation().family() != OperationFamily.API) continue;
             Anomaly anomaly = anomaly(deadEnd);
             // After a lost write, every later response about its key is wrong in the same way.
-            if (causes.add(List.of(anomaly.kind(), deadEnd.mismatch().cell(), String.valueOf(anomaly.shape())))) anomalies.add(anomaly);
+            if (causes.add(List.of(anomaly.kind(), deadEnd.operation().f(), deadEnd.mismatch().cell(), String.valueOf(anomaly.shape())))) anomalies.add(anomaly);
         }
     }
 

@@ -273,6 +273,19 @@ class ApiCheckTest {
     }
 
     @Test
+    void a_bug_that_recurs_a_hundred_times_hides_no_other() {
+        twoKeys();
+        for (int i = 0; i < 100; i++) {
+            ok("Range", "{key:'~/a',revision:2}", "{}", 3);
+            ended(Event.Type.FAIL, "Put", "{key:'~/a',ignore_value:true}", "key-not-found");
+        }
+        ok("Range", "{key:'~/b'}", "{kvs:[" + kv("b", "2", 3, 3, 7) + "],count:1}", 3);
+
+        assertThat(found()).isEqualTo("wrong-kvs wrong-refusal wrong-version");
+        assertThat(result().facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
+    }
+
+    @Test
     void the_wrong_response_is_blamed_although_it_misleads_the_search_long_before() {
         ok("Put", put("a", "1"), "{}", 2);
         ended(Event.Type.INFO, "Put", put("a", "never"), "timeout");

@@ -98,7 +98,7 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
                     : watched.stream().anyMatch(other -> isSameChange(execution, other, due)) ? Field.EVENT_ORDER : gap;
             execution.refute(new Mismatch(new Cell.OfKey(isPassed ? due.key() : event.entry.key()), field,
                     () -> "it delivers " + event + ", but the next change is " + (due == null ? "yet to come" : due))
-                    .inPlaceOf(isWanted ? due : null));
+                    .inPlaceOf(isWanted && due.revision() <= last ? due : null));
         }
         long complete = ending == Ending.AFTER_HEADER ? revision : ending == Ending.AFTER_LAST_EVENT ? last : 0;
         next = skipUnwanted(execution, log, next, complete);

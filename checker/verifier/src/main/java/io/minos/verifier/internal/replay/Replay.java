@@ -137,7 +137,8 @@ public final class Replay {
         return operation;
     }
 
-    private Execution execution(long operation) {
+    /** Returns the access to the store that the present step has. */
+    public Execution execution(long operation) {
         return new Execution(store, contract, hindsight, position, operation);
     }
 
