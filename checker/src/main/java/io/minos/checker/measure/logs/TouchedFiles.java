@@ -52,8 +52,12 @@ record TouchedFiles(String node, String message, List<String> lines) {
 
     /** Returns the one file that lost data and fits the last words best, unless these name it already. */
     Optional<String> culprit(List<RecordedFault> faults) {
+        // A file that is written under a temporary name counts under the name that it was to get.
+        Map<String, String> renames = dropped(faults).stream().filter(change -> change.kind() == DroppedChange.Kind.RENAME)
+                .collect(Collectors.toMap(DroppedChange::path, DroppedChange::to, (earlier, later) -> later));
         Map.Entry<Integer, Set<String>> nearest = dropped(faults).stream().collect(Collectors.groupingBy(this::distance, TreeMap::new,
-                Collectors.mapping(change -> NodeLogs.withoutNumbers(change.pathAfterCrash()), Collectors.toSet()))).firstEntry();
+                Collectors.mapping(change -> NodeLogs.withoutNumbers(renames.getOrDefault(change.pathAfterCrash(), change.pathAfterCrash())),
+                        Collectors.toSet()))).firstEntry();
         return nearest == null || nearest.getKey() <= NAMED || nearest.getValue().size() > 1 ? Optional.empty()
                 : nearest.getValue().stream().filter(path -> !path.equals(DroppedChange.OTHER_FILES)).findFirst();
     }

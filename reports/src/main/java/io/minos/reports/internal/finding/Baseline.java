@@ -56,10 +56,15 @@ public record Baseline(String file, String today, List<Accepted> entries) {
                     || label.startsWith(finding + RunFinding.IN));
         }
 
+        /** A crash has no file in its name if several have lost data, so it may be the crash of any entry's file. */
+        private boolean isCalled(String name) {
+            return finding.equals(name) || finding.startsWith(name + RunFinding.LOST_FROM);
+        }
+
         /** Returns whether the entry is about this finding, even if it does not accept all of it. */
         boolean names(RunFinding found) {
             RunFinding.Sign head = found.symptoms().get(0);
-            return isOf(found) && (finding.equals(found.name()) || found.aliases().contains(finding)
+            return isOf(found) && (isCalled(found.name()) || found.aliases().contains(finding)
                     || (hasFacts() ? head.facts().stream().anyMatch(with::contains)
                             : finding.equals(head.olderFinding()) && covers(head)));
         }
@@ -88,7 +93,7 @@ public record Baseline(String file, String today, List<Accepted> entries) {
             boolean byName = !hasFacts() || (sign.facts().isEmpty() && with.contains(sign.inCheck()));
             return sign.facts().stream().anyMatch(this::lists)
                     || sign.names().stream().anyMatch(name -> with.contains(name + Relaxation.WITHOUT_FAULT)
-                            || (!sign.withoutFault() && (with.contains(name) || (byName && finding.equals(name)))));
+                            || (!sign.withoutFault() && (with.contains(name) || (byName && isCalled(name)))));
         }
     }
 

@@ -68,6 +68,7 @@ class BaselineTest {
     @Test
     void a_crash_without_a_file_stands_for_any_file() {
         assertThat(accepting(crash(""), "").exitCode(crash("index").run())).isZero();
+        assertThat(accepting(crash("index"), "").exitCode(crash("").run())).isZero();
         assertThat(Triage.of(Map.of("1", RunFindings.of(crash("").run()), "2", RunFindings.of(crash("wal").run())), Baseline.NONE).fresh())
                 .singleElement().satisfies(item -> assertThat(item.runs()).containsExactlyInAnyOrder("1", "2"));
     }
