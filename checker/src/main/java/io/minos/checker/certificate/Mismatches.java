@@ -118,7 +118,7 @@ public final class Mismatches {
             }
         }
         RecordedOperation culprit = responses.get(wrong);
-        return failed.obstacle().operation().equals(culprit) && failed.obstacle().cause().field() != Mismatch.Field.GAP ? failed
+        return failed.obstacle().operation().equals(culprit) && !failed.obstacle().awaitsChange() ? failed
                 : new Failed(true, new Obstacle(culprit, mismatch(culprit, order)), failed.cells());
     }
 

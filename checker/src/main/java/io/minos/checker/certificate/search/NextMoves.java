@@ -130,7 +130,7 @@ final class NextMoves {
         long revision = state.store.revision();
         RevisionHints hints = state.candidates.hints;
         if (hints != null && candidate.revision > revision && !mayMakeNext(candidate, hints)) {
-            blocked(candidate, new Mismatch(Cell.REVISION, Mismatch.Field.GAP,
+            blocked(candidate, new Mismatch(Cell.REVISION, hints.keyChangedAt(revision + 1) == null ? Mismatch.Field.GAP : Mismatch.Field.UNMADE_CHANGE,
                     () -> "no change brings the store from revision " + revision + " to its revision " + candidate.revision));
             return;
         }
@@ -193,7 +193,7 @@ final class NextMoves {
     private void report(RecordedOperation operation, Mismatch mismatch) {
         var found = new SearchResult.Obstacle(operation, mismatch);
         if (obstacle == null || (obstacle.isOfRevision() && !found.isOfRevision())
-                || (obstacle.cause().field() == Mismatch.Field.GAP && mismatch.field() == Mismatch.Field.REVISION)) {
+                || (obstacle.awaitsChange() && mismatch.field() == Mismatch.Field.REVISION)) {
             obstacle = found;
         }
     }

@@ -22,6 +22,11 @@ public sealed interface SearchResult {
 
     /** The operation at which the search got stuck when it had come furthest, and what is wrong with its response. */
     record Obstacle(RecordedOperation operation, Mismatch cause) {
+        /** Returns whether the store has not reached the operation's revision, which says nothing against its response. */
+        public boolean awaitsChange() {
+            return cause.field() == Mismatch.Field.GAP || cause.field() == Mismatch.Field.UNMADE_CHANGE;
+        }
+
         /** Returns whether the operation may only be waiting for a revision, so that another one is likelier to be wrong. */
         boolean isOfRevision() {
             return cause.cell().equals(Cell.REVISION) && cause.field() != Mismatch.Field.SHAPE && operation.refusal() == null;

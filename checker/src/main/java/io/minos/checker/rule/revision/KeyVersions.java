@@ -6,6 +6,7 @@ import io.minos.checker.check.facts.ForeignWrites;
 import io.minos.checker.check.facts.RevisionOwners;
 import io.minos.checker.check.facts.Told;
 import io.minos.checker.check.facts.WrittenValues;
+import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Quantity;
@@ -39,7 +40,7 @@ public final class KeyVersions implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return Told.revisesEveryWrite(history);
+        return Told.revisesEveryWrite(history) && !Told.of(history).answers().stream().allMatch(one -> one.action() instanceof ApiCall);
     }
 
     @Override

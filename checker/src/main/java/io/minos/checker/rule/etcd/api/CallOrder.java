@@ -178,7 +178,7 @@ public final class CallOrder {
             };
             case MOD -> "mod-revision";
             case CREATE -> "create-revision";
-            case REVISION, GAP -> "revision";
+            case REVISION, GAP, UNMADE_CHANGE -> "revision";
             case SUCCESS -> deadEnd.mismatch().cell() instanceof Cell.OfLease || deadEnd.mismatch().cell().equals(Cell.COMPACTION)
                     ? "success" : "outcome";
             case VALUE, VERSION, LEASE, COUNT, MORE, DELETED, SUCCEEDED -> deadEnd.mismatch().field().name().toLowerCase(Locale.ROOT);

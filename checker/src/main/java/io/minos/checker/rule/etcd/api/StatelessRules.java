@@ -102,6 +102,8 @@ final class StatelessRules {
     private static Optional<String> range(Request.Range read, Answer.Range range) {
         List<KeyValue> kvs = range.kvs();
         int direction = read.order() == Request.SortOrder.DESCEND ? -1 : 1;
+        boolean isWhole = !read.countOnly() && !range.more() && read.bounds().equals(Request.Bounds.NONE);
+        if (isWhole ? range.count() != kvs.size() : range.count() < kvs.size()) return Optional.of("has a count that does not fit its keys");
         return when(read.target() == Request.SortTarget.KEY && IntStream.range(1, kvs.size())
                 .anyMatch(i -> Integer.signum(kvs.get(i - 1).key().compareTo(kvs.get(i).key())) * direction > 0), "is not sorted");
     }
@@ -114,6 +116,8 @@ final class StatelessRules {
             String key = ByteText.escape(kv.key());
             if (!requested.contains(kv.key())) {
                 return Optional.of("shows " + key + ", which it did not ask for");
+            } else if (kv.create() > kv.mod() || kv.version() - 1 > kv.mod() - kv.create() || (kv.version() == 1 && kv.create() != kv.mod())) {
+                return Optional.of("shows " + key + " with a version and revisions that contradict each other");
             } else if (!wasSent(kv.key(), kv.lease(), index) || (hasValues && !wasSent(kv.key(), kv.value(), index))) {
                 return Optional.of("shows " + key + " with a value or a lease that no request had sent");
             }

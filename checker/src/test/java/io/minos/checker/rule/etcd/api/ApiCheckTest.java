@@ -18,6 +18,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Value;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckContext;
 import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -270,6 +271,32 @@ class ApiCheckTest {
         assertThat(found()).isEqualTo("wrong-kvs wrong-deleted");
         assertThat(result().anomalies().get(1).summary())
                 .isEqualTo("The response to #10 (api-delete-range) is wrong: it has deleted 2 keys from ~/b on, but there are 1.");
+    }
+
+    @Test
+    void a_history_of_nothing_but_calls_passes_and_a_wrong_response_is_no_gap_in_the_revisions() {
+        twoKeys();
+        ended(Event.Type.INFO, "Put", put("a", "maybe"), "timeout");
+        readAll(4, kv("a", "maybe", 2, 4, 2), kv("b", "2", 3, 3, 1));
+        Judge judge = new Judge(Runnable::run, Duration.ofMinutes(1));
+        assertThat(judge.judgeRun(History.of(events), CheckContext.NONE).verdict()).isEqualTo(Verdict.VALID);
+
+        readAll(4, kv("a", "1", 2, 2, 1), kv("b", "2", 3, 3, 1));
+
+        assertThat(judge.judgeRun(History.of(events), CheckContext.NONE).checks()).filteredOn(check -> check.verdict() == Verdict.INVALID)
+                .extracting(CheckResult::check).containsExactly("api");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2, 1, 1, false", "3, 2, 1, 1, true", "2, 2, 2, 1, true", "2, 3, 1, 1, true", "2, 2, 1, 2, true"})
+    void no_fault_excuses_a_response_that_contradicts_itself(long create, long mod, long version, int count, boolean isWrong) {
+        ok("Put", put("a", "1"), "{}", 2);
+        ok("Range", ALL, "{kvs:[" + kv("a", "1", create, mod, version) + "],count:" + count + "}", 3);
+        var ruling = new Ruling("api", "", History.of(events));
+
+        StatelessRules.check(History.of(events), ruling);
+
+        assertThat(ruling.hasAnomalies()).isEqualTo(isWrong);
     }
 
     @Test

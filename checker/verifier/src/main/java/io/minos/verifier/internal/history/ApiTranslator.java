@@ -115,7 +115,7 @@ final class ApiTranslator {
         var delete = new Delete(keys(request), response.path("deleted").asLong());
         List<KeyEntry> previous = entries(response.path("prev_kvs"));
         if (!request.path("prev_kv").asBoolean()) return previous.isEmpty() ? delete : MISFIT;
-        var page = new RangeQuery.Page(previous, delete.deleted(), false);
+        var page = new RangeQuery.Page(previous, previous.size(), false);
         return Instruction.of(new RangeQuery(delete.keys(), 0, RangeQuery.Options.NONE, page), delete);
     }
 

@@ -155,7 +155,7 @@ public final class Replay {
         if (operation.refusal() != null) {
             journal.undoTo(unchanged);
             execution.require(refusals.stream().anyMatch(refusal -> refusal.error().equals(operation.refusal())),
-                    Cell.REVISION, Mismatch.Field.REFUSAL, () -> "nothing is a cause for its error " + operation.refusal());
+                    Cell.REVISION, Mismatch.Field.REFUSAL, () -> "the store had no cause to refuse it with " + operation.refusal());
         } else if (!refusals.isEmpty()) {
             throw new Mismatch(refusals.get(0).cell(), Mismatch.Field.SUCCESS,
                     () -> "the store must refuse it with " + refusals.get(0).error());

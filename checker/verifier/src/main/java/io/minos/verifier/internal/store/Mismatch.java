@@ -11,6 +11,8 @@ public final class Mismatch extends RuntimeException {
         REVISION,
         /** No write is left that could bring the store to the revision in the header. */
         GAP,
+        /** A response shows what has changed at the next revision, and no write that is left fits all responses. */
+        UNMADE_CHANGE,
         PRESENCE, VALUE, MOD, CREATE, VERSION, LEASE, COUNT, MORE, DELETED, SUCCEEDED,
         /** The response does not fit its request, in any state. */
         SHAPE,
