@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.internal.StoreUrls;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -117,7 +118,7 @@ class JdbcAttachTest {
     void a_scenario_has_the_urls_without_their_secrets(String given, String stored) {
         Endpoints endpoints = Endpoints.parse(StoreUrls.withoutSecrets(given));
 
-        assertThat(Endpoints.of(endpoints.target()).orElseThrow()).hasToString(stored);
+        assertThat(StoreTarget.parse(endpoints.target().toString()).endpoints().orElseThrow()).hasToString(stored);
     }
 
     @ParameterizedTest

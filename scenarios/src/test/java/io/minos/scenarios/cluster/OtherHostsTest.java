@@ -14,6 +14,7 @@ import io.minos.nemesis.process.ProcFs;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class OtherHostsTest {
 
     private ManagedCluster cluster(Hosts hosts, FaultKind... faults) throws IOException {
         StoreRuns.assumeInstalled("etcd");
-        var plan = new Scenario.Cluster("etcd", hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
+        var plan = new Scenario.Cluster(StoreTarget.parse("etcd"), hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
         return new ManagedCluster(new ClusterSpec(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1), Set.of(faults), false));
     }
 }

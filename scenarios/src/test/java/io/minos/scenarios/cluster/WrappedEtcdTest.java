@@ -9,6 +9,7 @@ import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.etcd.EtcdBinary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ class WrappedEtcdTest {
         StoreRuns.assumeInstalled("etcd");
         Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\netcd \"$@\"\nexit $?\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        var plan = new ClusterSpec(new EtcdBinary(wrapper), new Scenario.Cluster("etcd", 3, Map.of(), 192 << 20), directory.resolve("nodes"),
+        var plan = new ClusterSpec(new EtcdBinary(wrapper), new Scenario.Cluster(StoreTarget.parse("etcd"), 3, Map.of(), 192 << 20), directory.resolve("nodes"),
                 Optional.empty(), new SplittableRandom(1), Set.of(), false);
 
         try (var cluster = new ManagedCluster(plan); var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {

@@ -27,7 +27,7 @@ class AttachedTest {
 
     private static Plan attached(Scenario scenario) {
         ScenarioValidator.checked(scenario, "f.yaml");
-        return Plan.of(scenario, Endpoints.of(scenario.cluster().target()).orElseThrow(), false);
+        return Plan.of(scenario, scenario.cluster().target().endpoints().orElseThrow(), false);
     }
 
     @Test
@@ -62,11 +62,11 @@ class AttachedTest {
 
         assertThat(scenario.cluster().nodes()).isEqualTo(2);
         assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
-        assertThat(Endpoints.of(scenario.cluster().target()).orElseThrow()).hasToString("http://10.0.0.1:2379,https://etcd-2:2379");
+        assertThat(scenario.cluster().target().endpoints().orElseThrow()).hasToString("http://10.0.0.1:2379,https://etcd-2:2379");
         assertThat(attached.skippedFaults().keySet()).containsExactly("kill");
         assertThat(attached.scenario().faults()).extracting(FaultSpec::kind).containsExactly(FaultKind.COMMAND);
         assertThat(attached.scenario().compactEvery()).isZero();
-        assertThat(Endpoints.of(ScenarioFile.parse("f.yaml", SMALL).cluster().target())).isEmpty();
+        assertThat(ScenarioFile.parse("f.yaml", SMALL).cluster().target().endpoints()).isEmpty();
         assertThatThrownBy(() -> attached(ScenarioFile.parse("f.yaml", yaml.replace("heal: b", "heal: 'kill {pid}'"))))
                 .hasMessage("small: a command cannot have {pid} here, since Minos does not start the nodes; {node}, {host} and {port} are known");
     }

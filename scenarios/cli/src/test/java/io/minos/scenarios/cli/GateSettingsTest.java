@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.plan.BuildSettings;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class GateSettingsTest extends GateFixture {
         String target = "program:" + store + query;
         var json = new ObjectMapper();
         ObjectNode facts = json.createObjectNode();
-        BuildSettings.ofRun(target, flags, written, BuildSource.of(Stores.program(target))).addTo(facts);
+        BuildSettings.ofRun(StoreTarget.parse(target), flags, written, BuildSource.of(Stores.program(target))).addTo(facts);
         String stored = facts.get(Provenance.SETTINGS).toString()
                 .replace("hunter2", seed % 2 == 0 ? "***" : "MINOS_SECRET_PASSWORD");
         return run("kills", seed).with("target", "jar").with("scenarioSha256", REBUILD)

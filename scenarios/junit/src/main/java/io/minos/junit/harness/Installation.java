@@ -10,6 +10,7 @@ import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.reference.ReferenceNode;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** The unpacked Minos, whose launcher starts the reference nodes, and does runs again for people. */
 record Installation(Path home, Optional<String> mutant, Baseline baseline, Optional<HoldOption> hold)
         implements RunEnvironment {
-    private static final String REFERENCE = "reference";
     private static final String HOLD = "minos.hold";
 
     Installation(Path home) {
@@ -48,9 +48,9 @@ record Installation(Path home, Optional<String> mutant, Baseline baseline, Optio
     }
 
     @Override
-    public StoreProgram program(String target) {
+    public StoreProgram program(StoreTarget target) {
         mutant.ifPresent(Installation::requireMutant);
-        if (target.equals(REFERENCE)) {
+        if (target.equals(StoreTarget.DEFAULT)) {
             return new ReferenceNode(node());
         }
         if (mutant.isPresent()) {

@@ -39,6 +39,7 @@ import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,7 +86,7 @@ final class OwnCluster implements DrivenCluster {
         seed = plan.seed().orElseGet(RunRequest::freshSeed);
         again = plan.name() + " with seed(" + seed + ")";
         var random = new SplittableRandom(seed);
-        StoreProgram program = installation.planting(plan.mutant()).program(plan.target());
+        StoreProgram program = installation.planting(plan.mutant()).program(StoreTarget.parse(plan.target()));
         Scenario store = store(plan);
         promises = store.promises();
         var spec = new ClusterSpec(program, store.cluster(), directory.resolve(RunLogs.NODES), Optional.empty(), random.split(), declared(plan), false);

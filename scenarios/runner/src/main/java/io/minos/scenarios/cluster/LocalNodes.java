@@ -9,7 +9,6 @@ import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -59,7 +58,7 @@ abstract class LocalNodes implements Placement {
     /** Under root, a user's command may start the store as another user, who must be able to reach its data. */
     private static Path directoryOfDisks(ClusterSpec spec) throws IOException {
         Path run = spec.directory().toRealPath();
-        if (spec.cluster().target().startsWith(Programs.TARGET) && "root".equals(System.getProperty("user.name"))) {
+        if (spec.cluster().target().isProgram() && "root".equals(System.getProperty("user.name"))) {
             for (Path above = run; above != null; above = above.getParent()) {
                 if (!Files.getPosixFilePermissions(above).contains(PosixFilePermission.OTHERS_EXECUTE)) {
                     return Files.setPosixFilePermissions(Files.createTempDirectory("minos-disks-"),

@@ -17,7 +17,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.plan.StoreOffer;
 import io.minos.scenarios.process.DescriptorLimit;
-import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -154,7 +153,7 @@ public final class Doctor {
 
     private void examineShapes(ShapeTrials trials) throws InterruptedException {
         Shapes accepted = RunShapes.acceptedBy(program);
-        boolean hasAdapter = scenario.cluster().target().startsWith(Programs.TARGET)
+        boolean hasAdapter = scenario.cluster().target().isProgram()
                 && !(program instanceof ComposeProgram compose && !compose.section().client().isEmpty());
         String place = hasAdapter ? "under cluster" : "in the store's profile.yaml";
         if (!accepted.equals(Shapes.NONE)) report(trials.declared(accepted, place));

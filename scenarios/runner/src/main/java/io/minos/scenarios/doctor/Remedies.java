@@ -1,6 +1,5 @@
 package io.minos.scenarios.doctor;
 
-import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 
 /** What to change after each kind of failure, in the terms in which the store was described. */
@@ -36,6 +35,6 @@ record Remedies(String version, String start, String restart, String addLeader, 
             "docs/java-store.md has the methods.");
 
     static Remedies of(Scenario scenario) {
-        return scenario.cluster().target().startsWith(Programs.TARGET) ? ADAPTER : JAVA;
+        return scenario.cluster().target().isProgram() ? ADAPTER : JAVA;
     }
 }

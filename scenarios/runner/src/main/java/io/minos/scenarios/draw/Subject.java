@@ -12,7 +12,6 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromOffer;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -53,11 +52,11 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
         Scenario.Cluster cluster = scenario.cluster();
         if (cluster.isMaelstrom()) {
             return new Subject(scenario, nodeCounts, Optional.empty(), "", new MaelstromOffer(), StorePace.UNKNOWN);
-        } else if (Endpoints.of(cluster.target()).isPresent()) {
+        } else if (cluster.target().endpoints().isPresent()) {
             throw new ScenarioException("scenarios can be drawn only for nodes that Minos starts");
         }
         try {
-            StoreProgram program = Stores.program(cluster.target());
+            StoreProgram program = Stores.program(cluster.target().toString());
             Scenario sized = program.isSingleNode() ? scenario.onFirstNode() : scenario;
             return new Subject(sized, nodeCounts, Optional.of(program), program.version(),
                     Plan.offer(scenario.name(), sized.cluster(), program, true), StorePace.UNKNOWN);

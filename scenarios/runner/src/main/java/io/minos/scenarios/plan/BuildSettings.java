@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public record BuildSettings(String file, Map<String, String> values, Set<String>
     private static final String SECRET = "(?:'[^']*+'|\"[^\"]*+\"|\\S*)";
 
     /** Returns the settings of a store as a target and these flags give them. */
-    public static Map<String, String> of(String target, Map<String, String> flags, BuildSource source) {
+    public static Map<String, String> of(StoreTarget target, Map<String, String> flags, BuildSource source) {
         Map<String, String> values = new TreeMap<>(ScenarioFile.flagsOfTarget(target));
         values.putAll(flags);
         values.entrySet().removeIf(flag -> flag.getValue().equals(source.defaults().getOrDefault(flag.getKey(), "")));
@@ -40,17 +41,16 @@ public record BuildSettings(String file, Map<String, String> values, Set<String>
     }
 
     /** @param written the flags in the scenario's own file, before any option */
-    public static BuildSettings ofRun(String target, Map<String, String> flags, Map<String, String> written,
+    public static BuildSettings ofRun(StoreTarget target, Map<String, String> flags, Map<String, String> written,
             BuildSource source) {
-        Optional<ConfiguredFile> file = ConfiguredFile.ofTarget(target);
+        Optional<ConfiguredFile> file = target.file();
         Map<String, String> values = of(target, flags, source);
-        String kind = target.substring(0, target.indexOf(':') + 1);
-        Map<String, String> stated = of(file.map(named -> kind + named.file()).orElse(target), Map.of(), source);
+        Map<String, String> stated = of(file.map(named -> target.describedBy(new ConfiguredFile(named.file(), Map.of()))).orElse(target), Map.of(), source);
         Set<String> overridden = differences(values, stated);
         if (file.isPresent() && !file.get().values().isEmpty()) {
             overridden.addAll(source.settings().keySet()); // The parameters may be in any command.
         }
-        return new BuildSettings(file.map(named -> kind + named.path().getFileName()).orElse(""),
+        return new BuildSettings(file.map(named -> target.kind() + ":" + named.path().getFileName()).orElse(""),
                 values, overridden, overridden.stream().filter(name -> written.containsKey(name)
                         && written.get(name).equals(flags.get(name))).collect(Collectors.toCollection(TreeSet::new)));
     }

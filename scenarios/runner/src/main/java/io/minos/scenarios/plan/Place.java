@@ -3,7 +3,6 @@ package io.minos.scenarios.plan;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,7 +75,7 @@ public enum Place implements Offer {
             F.MEMBER_LIST, F.MEMBER_ADD, F.MEMBER_REMOVE, F.MEMBER_PROMOTE);
 
     public static Place of(Scenario.Cluster cluster) {
-        if (Endpoints.of(cluster.target()).isPresent()) {
+        if (cluster.target().endpoints().isPresent()) {
             return cluster.hosts().isPresent() ? ATTACHED_WITH_HOSTS : ATTACHED;
         }
         return cluster.hosts().map(hosts -> hosts.areNamespaces() ? NAMESPACES : HOSTS).orElse(LOCAL);

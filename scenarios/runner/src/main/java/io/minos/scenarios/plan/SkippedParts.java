@@ -6,7 +6,6 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.util.LinkedHashMap;
@@ -32,7 +31,7 @@ final class SkippedParts {
             if (!lacking.isEmpty()) {
                 skipped.put(workload.kind(), NEEDS + String.join(", ", lacking) + ", which "
                         + (isWithheld(asked, lacking) ? WITHHELD : "the store does not support"
-                                + Endpoints.of(asked.cluster().target()).filter(all -> !all.client().isEmpty())
+                                + asked.cluster().target().endpoints().filter(all -> !all.client().isEmpty())
                                         .map(any -> " under a prefix of the run's own").orElse("")));
             } else if (workload instanceof CompanionWorkload && !offer.hasRealClients()) {
                 skipped.put(workload.kind(), NEEDS + "a real cluster");
@@ -54,7 +53,7 @@ final class SkippedParts {
 
     /** Returns whether it is Minos that rules these operations out, whatever the store supports. */
     private static boolean isWithheld(Scenario asked, List<String> operations) {
-        return Endpoints.of(asked.cluster().target()).filter(existing -> !existing.hasOwnClients()).isPresent()
+        return asked.cluster().target().endpoints().filter(existing -> !existing.hasOwnClients()).isPresent()
                 && operations.stream().noneMatch(Place.ATTACHED::supports);
     }
 

@@ -29,7 +29,7 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     /** On an existing cluster a storm leaves a majority alone, unless one of its faults names several nodes. */
     private static int ofStorm(Scenario scenario) {
         int all = scenario.cluster().nodes();
-        boolean keepsMajority = Endpoints.of(scenario.cluster().target()).isPresent()
+        boolean keepsMajority = scenario.cluster().target().endpoints().isPresent()
                 && scenario.faults().stream().filter(FaultSpec::isOfStorm).allMatch(fault -> nodes(fault, all) == 1);
         return !scenario.hasStorm() ? 0 : keepsMajority ? Math.max(1, (all - 1) / 2) : all;
     }

@@ -24,7 +24,7 @@ final class ClusterSection {
     private static final long DISK_BYTES = 1L << 30;
     private static final int USUAL_NODES = 3;
     static final Scenario.Cluster DEFAULT =
-            new Scenario.Cluster(Stores.DEFAULT_TARGET, USUAL_NODES, Map.of(), DISK_BYTES);
+            new Scenario.Cluster(StoreTarget.DEFAULT, USUAL_NODES, Map.of(), DISK_BYTES);
 
     static final Section<Scenario.Cluster> SECTION = new Section<>("cluster", ClusterSection::cluster);
     static final Key<String> TARGET = SECTION.key("target", Types.TEXT, "This names the store: a"
@@ -68,9 +68,9 @@ final class ClusterSection {
             Types.variants(() -> List.of(SECTION), value -> SECTION, cluster -> WRITTEN);
 
     static {
-        WRITTEN.key(ATTACH).fromOptional(cluster -> Endpoints.of(cluster.target()).map(Endpoints::toString));
-        WRITTEN.key(TARGET).always().fromOptional(cluster -> Endpoints.of(cluster.target()).map(Endpoints::client)
-                .or(() -> Optional.of(cluster.target())).filter(target -> !target.isEmpty()));
+        WRITTEN.key(ATTACH).fromOptional(cluster -> cluster.target().endpoints().map(Endpoints::toString));
+        WRITTEN.key(TARGET).always().fromOptional(cluster -> Optional.of(cluster.target().client())
+                .filter(client -> client.endpoints().isEmpty()).map(StoreTarget::toString));
         WRITTEN.key(NODES).fromOptional(cluster -> started(cluster).map(own -> Integer.toString(own.nodes())));
         WRITTEN.key(DISK).inFull().fromOptional(cluster -> started(cluster).map(Scenario.Cluster::diskBytes));
         WRITTEN.key(FLAGS).fromOptional(cluster -> started(cluster).map(Scenario.Cluster::flags));
@@ -82,7 +82,7 @@ final class ClusterSection {
     private ClusterSection() {}
 
     private static Optional<Scenario.Cluster> started(Scenario.Cluster cluster) {
-        return Endpoints.of(cluster.target()).isEmpty() ? Optional.of(cluster) : Optional.empty();
+        return cluster.target().endpoints().isEmpty() ? Optional.of(cluster) : Optional.empty();
     }
 
     static Mapping in(Mapping top) {
@@ -105,19 +105,19 @@ final class ClusterSection {
             return attached(cluster);
         } else if (cluster.has(MAELSTROM)) {
             allowOnly(cluster, List.of(MAELSTROM, NODES), "does not apply to a Maelstrom program");
-            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + cluster.file(),
+            return new Scenario.Cluster(new StoreTarget.Maelstrom(cluster.file()),
                     nodeRange(cluster, USUAL_NODES).get(0), Map.of(), DISK_BYTES);
         } else if (cluster.has(COMPOSE)) {
             return inContainers(cluster);
         }
-        String target = Programs.areIn(cluster) ? described(cluster) : cluster.get(TARGET);
-        if (!ScenarioFile.isTarget(target)) {
+        String target = Programs.areIn(cluster) ? described(cluster).toString() : cluster.get(TARGET);
+        if (!StoreTarget.isKnown(target)) {
             throw cluster.at(TARGET).unknown(target, Stores.targets());
         }
         Optional<Hosts> hosts = cluster.find(HOSTS);
         int nodes = nodeRange(cluster, hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size())
                 .orElse(cluster.get(ClusterTrait.EMBEDDED.key()) ? 1 : USUAL_NODES)).get(0);
-        return new Scenario.Cluster(target, nodes, cluster.get(FLAGS), cluster.get(DISK), hosts, connections(cluster));
+        return new Scenario.Cluster(StoreTarget.parse(target), nodes, cluster.get(FLAGS), cluster.get(DISK), hosts, connections(cluster));
     }
 
     private static Connections connections(Mapping cluster) {
@@ -169,9 +169,10 @@ final class ClusterSection {
 
     private static Scenario.Cluster attached(Mapping cluster) {
         String urls = cluster.get(ATTACH);
-        String client = Programs.areIn(cluster) ? described(cluster) : cluster.find(TARGET).orElse("");
+        StoreTarget client = Programs.areIn(cluster) ? described(cluster)
+                : cluster.at(TARGET).checked(() -> StoreTarget.parse(cluster.get(TARGET)));
         boolean isPlugIn = AttachableStore.of(urls).isPresent();
-        allowOnly(cluster, isPlugIn || !Endpoints.isUsersStore(client)
+        allowOnly(cluster, isPlugIn || !client.isUsers()
                 ? List.of(ATTACH, HOSTS, isPlugIn ? FLAGS : GATEWAY)
                 : List.of(ATTACH, HOSTS, TARGET, FLAGS, ProgramKeys.NAME, ProgramKeys.ADAPTER, ProgramKeys.TEARDOWN,
                         ProgramKeys.SPEAKS, ProgramKeys.READY, ProgramKeys.LEADER, ProgramKeys.LEADERS,
@@ -186,8 +187,8 @@ final class ClusterSection {
     }
 
     /** Returns the target by which {@link ScenarioFile#programs} finds the store again. */
-    private static String described(Mapping cluster) {
+    private static StoreTarget described(Mapping cluster) {
         Programs.read("", Path.of(cluster.file()), cluster); // This refuses a mistake before any run is planned.
-        return Programs.TARGET + cluster.file();
+        return new StoreTarget.Program(cluster.file());
     }
 }

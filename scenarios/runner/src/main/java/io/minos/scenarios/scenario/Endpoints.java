@@ -20,10 +20,7 @@ import java.util.stream.IntStream;
  *     {@link AttachableStore}
  * @param client the target of a user's store whose clients send the requests; empty if the URLs choose the clients
  */
-public record Endpoints(List<URI> urls, String client) {
-    /** A cluster that runs already, as a target: this and the URLs. */
-    static final String TARGET = "attach:";
-    private static final String THROUGH = " through ";
+public record Endpoints(List<URI> urls, Optional<StoreTarget> client) {
 
     public Endpoints {
         urls = List.copyOf(urls);
@@ -34,17 +31,12 @@ public record Endpoints(List<URI> urls, String client) {
 
     /** Creates endpoints whose URLs choose the clients. */
     public Endpoints(List<URI> urls) {
-        this(urls, "");
+        this(urls, Optional.empty());
     }
 
     /** Returns the same members with the clients of this target, if it is a user's adapter or class. */
-    public Endpoints through(String target) {
-        String named = of(target).map(Endpoints::client).orElse(target);
-        return isUsersStore(named) && store().isEmpty() ? new Endpoints(urls, named) : this;
-    }
-
-    static boolean isUsersStore(String target) {
-        return target.startsWith(Programs.TARGET) || target.split(":", 2)[0].contains(".");
+    public Endpoints through(StoreTarget target) {
+        return target.client().isUsers() && store().isEmpty() ? new Endpoints(urls, Optional.of(target.client())) : this;
     }
 
     /** Returns whether a plug-in or a user's store has the clients. */
@@ -59,14 +51,6 @@ public record Endpoints(List<URI> urls, String client) {
     public static Endpoints parse(String text) {
         List<String> own = StoreUrls.split(text);
         return new Endpoints(own.isEmpty() ? MemberUrls.parse(text) : own.stream().map(StoreUrls::encoded).toList());
-    }
-
-    /** Those that the target of a scenario's cluster names; empty: the cluster is to be started. */
-    public static Optional<Endpoints> of(String target) {
-        if (!target.startsWith(TARGET)) return Optional.empty();
-        String text = target.substring(TARGET.length());
-        String[] parts = text.split(THROUGH, AttachableStore.of(text).isPresent() ? 1 : 2);
-        return Optional.of(new Endpoints(parse(parts[0]).urls, parts.length > 1 ? parts[1] : ""));
     }
 
     /**
@@ -99,9 +83,8 @@ public record Endpoints(List<URI> urls, String client) {
         return urls.stream().findFirst().filter(URI::isOpaque).flatMap(url -> AttachableStore.of(url.toString()));
     }
 
-    /** As a scenario's cluster has them. */
-    public String target() {
-        return TARGET + this + (client.isEmpty() ? "" : THROUGH + client);
+    public StoreTarget target() {
+        return new StoreTarget.Attached(this);
     }
 
     public List<String> nodes() {

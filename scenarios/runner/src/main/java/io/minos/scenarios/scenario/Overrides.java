@@ -102,12 +102,12 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
         return nodes.or(() -> hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size()));
     }
 
-    private Scenario apply(Scenario s, Set<String> filled, Function<String, Scenario.Cluster> clusterForTarget) {
+    private Scenario apply(Scenario s, Set<String> filled, Function<StoreTarget, Scenario.Cluster> clusterForTarget) {
         Set<String> parameters = new TreeSet<>(filled);
-        String chosen = target.orElse(s.cluster().target());
-        Optional<Endpoints> existing = Endpoints.of(chosen).map(all -> all.through(s.cluster().target()).through(chosen))
+        StoreTarget chosen = target.map(StoreTarget::parse).orElse(s.cluster().target());
+        Optional<Endpoints> existing = chosen.endpoints().map(all -> all.through(s.cluster().target()).through(chosen))
                 .filter(all -> !all.client().isEmpty());
-        String store = configured(existing.map(Endpoints::client).orElse(chosen), parameters);
+        StoreTarget store = configured(existing.flatMap(Endpoints::client).orElse(chosen), parameters);
         Duration newDuration = duration.orElse(s.duration());
         double factor = (double) newDuration.toNanos() / s.duration().toNanos();
         try {
@@ -126,29 +126,29 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
     }
 
     /** Puts the values that differ from their defaults into a target that names a file, and adds its parameters. */
-    private String configured(String store, Set<String> parameters) {
-        return ConfiguredFile.ofTarget(store).filter(source -> !set.isEmpty()).map(source -> {
+    private StoreTarget configured(StoreTarget store, Set<String> parameters) {
+        return store.file().filter(source -> !set.isEmpty()).map(source -> {
             Map<String, String> defaults = ScenarioFile.defaults(source.file(), ScenarioFile.text(source.path()));
             parameters.addAll(defaults.keySet());
             Map<String, String> values = new TreeMap<>(set);
             values.keySet().retainAll(defaults.keySet());
             source.values().forEach(values::putIfAbsent);
             defaults.forEach(values::remove);
-            return store.split(":", 2)[0] + ":" + source.file() + new ConfiguredFile(source.file(), values).query();
+            return store.describedBy(new ConfiguredFile(source.file(), values));
         }).orElse(store);
     }
 
     /** A name that is no parameter must be one of the scenario's flags, or a setting that the store declares. */
-    private Map<String, String> flags(Scenario s, String store, Set<String> parameters) {
+    private Map<String, String> flags(Scenario s, StoreTarget store, Set<String> parameters) {
         Map<String, String> flags = new TreeMap<>(s.cluster().flags());
         if (parameters.containsAll(set.keySet())) {
             return flags;
         }
         Set<String> known = new TreeSet<>(parameters);
-        if (Stores.isTarget(store)) {
+        if (Stores.isTarget(store.toString())) {
             known.addAll(flags.keySet());
-            known.addAll(settingsOf(store));
-        } else if (Endpoints.of(store).flatMap(Endpoints::store).isPresent()) {
+            known.addAll(settingsOf(store.toString()));
+        } else if (store.endpoints().flatMap(Endpoints::store).isPresent()) {
             known.addAll(set.keySet()); // The plug-in refuses the names that it does not know.
         }
         set.forEach((name, value) -> {

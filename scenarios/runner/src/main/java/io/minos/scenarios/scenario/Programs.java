@@ -81,8 +81,6 @@ public record Programs(String name, Path directory, Template start, Template ada
     public static final String LEASE = "lease";
     public static final String LOCK = "lock";
 
-    /** The store that is described in a scenario file, as a target: this and the file. */
-    public static final String TARGET = "program:";
     private static final String WRITE_AND_RUN = ShellScripts.read(Programs.class, "write-and-run.sh");
 
     public Programs {

@@ -11,7 +11,6 @@ import io.minos.format.Types;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.internal.GuaranteeKeys;
 import java.time.Duration;
 import java.util.List;
@@ -73,9 +72,9 @@ final class PromisesSection {
     }
 
     /** Returns the scenario's own promises or, if it has none, those of the file that describes its target. */
-    static Guarantees inherited(Scenario scenario, String target) {
-        if (scenario.promises().stated() || !target.startsWith(Programs.TARGET)) return scenario.promises();
-        return ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(),
+    static Guarantees inherited(Scenario scenario, StoreTarget target) {
+        if (scenario.promises().stated() || !target.isProgram()) return scenario.promises();
+        return ScenarioFile.readTarget(target.file().orElseThrow(),
                 top -> top.get(ScenarioForm.PROMISES));
     }
 }

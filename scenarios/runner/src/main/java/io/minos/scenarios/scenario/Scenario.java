@@ -102,20 +102,17 @@ public record Scenario(
     private static final Duration AROUND_LOAD = Duration.ofSeconds(15);
 
     /**
-     * @param target {@code reference}, {@code etcd} or {@code etcd:PATH}
      * @param flags passed to every node, by etcd's names, without the dashes
      * @param diskBytes size of each node's own file system
      * @param hosts empty: all nodes are on this machine
      * @param connections the protocol of the clients, and whether they and the peers use TLS
      */
-    public record Cluster(String target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts,
+    public record Cluster(StoreTarget target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts,
             Connections connections) {
-        /** What a target begins with if the nodes are Maelstrom programs; the name of a scenario file follows. */
-        public static final String MAELSTROM = "maelstrom:";
         public static final int MAELSTROM_NODES_MAX = 1_000;
 
         public Cluster {
-            int nodesMax = target.startsWith(MAELSTROM) ? MAELSTROM_NODES_MAX : NODES_MAX;
+            int nodesMax = target instanceof StoreTarget.Maelstrom ? MAELSTROM_NODES_MAX : NODES_MAX;
             flags = Collections.unmodifiableMap(new TreeMap<>(flags));
             require(nodes >= 1 && nodes <= nodesMax, "nodes must be 1 to " + nodesMax + ", not " + nodes);
             require(diskBytes > 0, "disk must be positive");
@@ -123,18 +120,18 @@ public record Scenario(
         }
 
         /** Creates a cluster whose clients use gRPC in plaintext. */
-        public Cluster(String target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts) {
+        public Cluster(StoreTarget target, int nodes, Map<String, String> flags, long diskBytes, Optional<Hosts> hosts) {
             this(target, nodes, flags, diskBytes, hosts, Connections.DEFAULT);
         }
 
         /** On this machine. */
-        public Cluster(String target, int nodes, Map<String, String> flags, long diskBytes) {
+        public Cluster(StoreTarget target, int nodes, Map<String, String> flags, long diskBytes) {
             this(target, nodes, flags, diskBytes, Optional.empty());
         }
 
         /** Whether the nodes are Maelstrom programs, which have a workload of Maelstrom's in place of the scenario's. */
         public boolean isMaelstrom() {
-            return target.startsWith(MAELSTROM);
+            return target instanceof StoreTarget.Maelstrom;
         }
 
         /** Whether the nodes compact of their own accord. */
@@ -163,7 +160,7 @@ public record Scenario(
         require(!openLoop || !cluster.isMaelstrom(), "arrivals: open-loop does not apply to a Maelstrom program");
         require(openLoop || retry.equals(RetryPolicy.NONE), "retry needs arrivals: open-loop");
         int clientsMax = cluster.isMaelstrom() ? MAELSTROM_CONCURRENCY_MAX
-                : openLoop && !cluster.target().contains(Programs.TARGET) ? OPEN_LOOP_CONCURRENCY_MAX : CONCURRENCY_MAX;
+                : openLoop && !cluster.target().client().isProgram() ? OPEN_LOOP_CONCURRENCY_MAX : CONCURRENCY_MAX;
         require(concurrency >= 1 && concurrency <= clientsMax, "concurrency must be 1 to " + clientsMax + ", not " + concurrency);
         require(!timeout.isNegative() && !timeout.isZero(), "timeout must be positive");
         require(sweepAt.isEmpty() || !sweep.isZero(), SweepAim.FIELD + " needs sweep, such as sweep: 20s");

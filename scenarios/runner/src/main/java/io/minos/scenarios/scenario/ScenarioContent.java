@@ -27,9 +27,8 @@ public final class ScenarioContent {
         Scenario.Cluster cluster = written.cluster();
         int nodes = Math.min(cluster.nodes(), performed.cluster().nodes());
         // Only a Maelstrom program can do without workloads, or have very many nodes and clients.
-        String target = (cluster.isMaelstrom() ? Scenario.Cluster.MAELSTROM : "any")
-                + ConfiguredFile.ofTarget(Endpoints.of(performed.cluster().target()).map(Endpoints::client)
-                        .orElse(performed.cluster().target())).map(ConfiguredFile::query).orElse("");
+        String query = performed.cluster().target().client().file().map(ConfiguredFile::query).orElse("");
+        StoreTarget target = cluster.isMaelstrom() ? new StoreTarget.Maelstrom(query) : new StoreTarget.Installed("any" + query, Optional.empty());
         Map<String, String> flags = new TreeMap<>(cluster.flags());
         flags.putAll(performed.cluster().flags());
         if (flags.size() > cluster.flags().size()) { // The flags in the file of a store are part of the target.

@@ -16,7 +16,6 @@ import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.MaelstromSection;
 import io.minos.scenarios.scenario.internal.ScenarioParameters;
-import io.minos.scenarios.store.Stores;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -163,11 +162,11 @@ public final class ScenarioFile {
     }
 
     /** Returns the value of each parameter of the file that a target names; nothing if it names no file. */
-    public static Map<String, String> parametersOfTarget(String target) {
+    public static Map<String, String> parametersOfTarget(StoreTarget target) {
         Map<String, String> values = new TreeMap<>();
         // A Maelstrom target may name the program itself, which has no parameters.
-        ConfiguredFile.ofTarget(target).filter(source -> new File(source.file()).isFile()
-                && (!target.startsWith(Scenario.Cluster.MAELSTROM) || source.file().matches("(?is).*\\.ya?ml"))).ifPresent(source -> {
+        target.file().filter(source -> new File(source.file()).isFile()
+                && (target.isProgram() || source.file().matches("(?is).*\\.ya?ml"))).ifPresent(source -> {
             values.putAll(defaults(source.file(), text(source.path())));
             values.replaceAll(source.values()::getOrDefault);
         });
@@ -175,7 +174,7 @@ public final class ScenarioFile {
     }
 
     /** Returns the flags in the file that a target names; nothing if it names no file. */
-    public static Map<String, String> flagsOfTarget(String target) {
+    public static Map<String, String> flagsOfTarget(StoreTarget target) {
         return TargetFile.of(target).map(file -> file.cluster().flags()).orElse(Map.of());
     }
 
@@ -235,23 +234,19 @@ public final class ScenarioFile {
     }
 
     /** As {@link #nodeCounts(Mapping)}, for a run on this target, whose own file may decide them. */
-    public static List<Integer> nodeCounts(Mapping top, String target) {
+    public static List<Integer> nodeCounts(Mapping top, StoreTarget target) {
         return TargetFile.of(target).filter(store -> store.decidesNodes(ClusterSection.in(top)))
                 .map(TargetFile::nodeCounts).orElseGet(() -> nodeCounts(top));
     }
 
     /** Returns the numbers of nodes that the file of a target states; empty if there is no file, or it states none. */
-    public static List<Integer> nodeCountsOfTarget(String target) {
+    public static List<Integer> nodeCountsOfTarget(StoreTarget target) {
         return TargetFile.of(target).map(TargetFile::nodeCounts).orElse(List.of());
     }
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
     public static Mapping maelstromSection(Mapping top) {
         return MaelstromSection.SECTION.open(ClusterSection.in(top).at(ClusterSection.MAELSTROM));
-    }
-
-    public static boolean isTarget(String target) {
-        return Stores.isTarget(target) || target.matches(Scenario.Cluster.MAELSTROM + ".+");
     }
 
     /** Every kind of workload, with its defaults. */

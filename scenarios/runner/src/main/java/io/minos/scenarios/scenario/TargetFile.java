@@ -1,7 +1,6 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.format.Mapping;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.File;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +14,8 @@ import java.util.TreeMap;
  */
 record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> nodeCounts, boolean isCompose) {
     /** Returns nothing if the target names no scenario file, which is for its kind of store to refuse. */
-    static Optional<TargetFile> of(String target) {
-        return ConfiguredFile.ofTarget(target).filter(source -> isScenario(target, new File(source.file())))
+    static Optional<TargetFile> of(StoreTarget target) {
+        return target.file().filter(source -> isScenario(target, new File(source.file())))
                 .map(source -> ScenarioFile.readTarget(source, top -> of(ClusterSection.in(top))));
     }
 
@@ -27,9 +26,9 @@ record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> no
                 stated.has(ClusterSection.COMPOSE));
     }
 
-    private static boolean isScenario(String target, File file) {
+    private static boolean isScenario(StoreTarget target, File file) {
         return file.isFile()
-                && (target.startsWith(Programs.TARGET) || !file.canExecute() || file.getName().matches(".*\\.ya?ml"));
+                && (target.isProgram() || !file.canExecute() || file.getName().matches(".*\\.ya?ml"));
     }
 
     private static boolean statesNodes(Mapping cluster) {

@@ -58,7 +58,7 @@ public final class Upgrades {
     public static Set<String> finalTargets(Scenario scenario) {
         Map<String, String> running = new TreeMap<>();
         IntStream.rangeClosed(1, scenario.cluster().nodes())
-                .forEach(node -> running.put("n" + node, scenario.cluster().target()));
+                .forEach(node -> running.put("n" + node, scenario.cluster().target().toString()));
         List<FaultSpec> lasting = scenario.allFaults().stream()
                 .filter(fault -> fault.kind() == FaultKind.UPGRADE && outlastsLoad(fault, scenario))
                 .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
@@ -85,10 +85,10 @@ public final class Upgrades {
 
     /** @throws ScenarioException one of them is not here; the message says what to do */
     public static void requirePrograms(Scenario scenario) {
-        String from = scenario.cluster().target();
+        StoreTarget from = scenario.cluster().target();
         programs(scenario).forEach(to -> {
             program(scenario, to);
-            if (kind(from).isPresent() && kind(to).isPresent() && !kind(from).equals(kind(to))) {
+            if (kind(from).isPresent() && kind(StoreTarget.parse(to)).filter(other -> !other.equals(from.kind())).isPresent()) {
                 throw new ScenarioException(from + " cannot be upgraded to " + to + ", which is another store;"
                         + " name another program of " + kind(from).get());
             }
@@ -96,8 +96,8 @@ public final class Upgrades {
     }
 
     /** Returns the name of a target's store; empty for one that is named by its class. */
-    private static Optional<String> kind(String target) {
-        return Stores.all().stream().map(StoreKind::name).filter(target.replaceFirst("(?s):.*", "")::equals).findFirst();
+    private static Optional<String> kind(StoreTarget target) {
+        return Stores.all().stream().map(StoreKind::name).filter(target.kind()::equals).findFirst();
     }
 
     private static Stream<String> programs(Scenario scenario) {
@@ -119,12 +119,12 @@ public final class Upgrades {
      * @throws ScenarioException it is not here; the message says what to do
      */
     public static StoreProgram program(Scenario scenario, String to) {
-        String from = scenario.cluster().target();
-        if (!isImage(to) && !from.startsWith(Programs.TARGET)) {
+        StoreTarget from = scenario.cluster().target();
+        if (!isImage(to) && !from.isProgram()) {
             return program(to);
         }
         try {
-            return next(Stores.program(from), to);
+            return next(Stores.program(from.toString()), to);
         } catch (IOException | IllegalArgumentException e) {
             throw refusal(to, e);
         }

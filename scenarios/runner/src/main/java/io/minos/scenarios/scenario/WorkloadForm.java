@@ -19,7 +19,6 @@ import io.minos.format.Types;
 import io.minos.format.ValueType;
 import io.minos.format.YamlOutput;
 import io.minos.nemesis.process.Placeholders;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.workload.internal.AdapterWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,10 +146,10 @@ final class WorkloadForm {
     }
 
     /** Returns a scenario's workloads, followed by those that are particular to the store of another file. */
-    static List<WorkloadDefinition> inherited(Scenario scenario, String target) {
-        if (!target.startsWith(Programs.TARGET)) return scenario.workloads();
+    static List<WorkloadDefinition> inherited(Scenario scenario, StoreTarget target) {
+        if (!target.isProgram()) return scenario.workloads();
         List<String> kinds = scenario.workloads().stream().map(WorkloadDefinition::kind).toList();
-        List<WorkloadDefinition> ofStore = ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(),
+        List<WorkloadDefinition> ofStore = ScenarioFile.readTarget(target.file().orElseThrow(),
                 top -> top.get(ScenarioForm.WORKLOADS));
         return Stream.concat(scenario.workloads().stream(), ofStore.stream()
                 .filter(own -> own instanceof CustomWorkload && !kinds.contains(own.kind()))).toList();

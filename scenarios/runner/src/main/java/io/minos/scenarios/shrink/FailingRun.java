@@ -31,7 +31,6 @@ import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.scenarios.load.Phase;
-import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.shrink.Observation.Injection;
@@ -182,7 +181,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     }
 
     StoreTerms terms() {
-        boolean hasAdapter = scenario.cluster().target().startsWith(Programs.TARGET);
+        boolean hasAdapter = scenario.cluster().target().isProgram();
         return profile().terms(fact("target")).orNotation(hasAdapter ? ADAPTER_NOTATION : "");
     }
 

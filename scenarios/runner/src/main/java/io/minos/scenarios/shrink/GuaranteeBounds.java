@@ -8,6 +8,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
@@ -70,7 +71,7 @@ final class GuaranteeBounds {
             }
         }
         Optional<StoreProfile> profile = program.map(found -> ProgramProfile.of(found.profile()).whole())
-                .or(() -> StoreProfile.bundled(scenario.cluster().target().split(":", 2)[0]));
+                .or(() -> StoreProfile.bundled(scenario.cluster().target().kind()));
         if (profile.filter(found -> ProgramProfile.of(found).settings().areOptional()).isPresent()) {
             flags.forEach(flag -> groups.add(Set.of(flag)));
         }
@@ -83,9 +84,9 @@ final class GuaranteeBounds {
                 .map(store -> store.documentedPromises(scenario.cluster().flags())).orElse(Guarantees.UNSTATED);
     }
 
-    static Optional<StoreProgram> program(String target) {
+    static Optional<StoreProgram> program(StoreTarget target) {
         try {
-            return Optional.of(Stores.program(target));
+            return Optional.of(Stores.program(target.toString()));
         } catch (IOException notInstalled) {
             return Optional.empty(); // its runs will be refused, with the reason
         }

@@ -34,7 +34,6 @@ import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -382,7 +381,7 @@ final class IssueDraft {
     /** Returns the file that has the commands of a store behind an adapter, or of a Maelstrom program. */
     private Optional<String> description() {
         try {
-            return ConfiguredFile.ofTarget(run.scenario().cluster().target())
+            return run.scenario().cluster().target().file()
                     .map(source -> ScenarioFile.text(source.path())).filter(text -> text.length() <= DESCRIPTION_MAX);
         } catch (ScenarioException gone) {
             return Optional.empty();
@@ -393,7 +392,7 @@ final class IssueDraft {
         String mutant = new Provenance(run.judgement().run()).plantedBug().map(bug -> "--mutant " + bug + " ")
                 .orElse("");
         add("## How to reproduce", "Save this as `scenario.yaml`"
-                + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
+                + (run.scenario().cluster().target().toString().contains(":") ? ", and adjust the path in `target`:" : ":"),
                 DraftText.block("yaml", ScenarioCopy.text(ScenarioCopy.besideState(run.scenario()))),
                 run.scenario().episodes().isEmpty() ? ""
                         : "The load runs throughout the episodes, and then for `duration`. One repetition may be enough.");

@@ -6,7 +6,6 @@ import io.minos.scenarios.container.internal.ComposeSection;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -90,7 +89,7 @@ public final class ScenarioReductions {
 
     /** On one, three or five nodes. Faults that name a node that is gone are dropped with it. */
     public static List<Scenario> fewerNodes(Scenario scenario) {
-        boolean isFixed = ConfiguredFile.ofTarget(scenario.cluster().target())
+        boolean isFixed = scenario.cluster().target().file()
                 .filter(file -> !scenario.cluster().isMaelstrom() && Files.exists(file.path()))
                 .flatMap(ComposeSection::in).isPresent();
         return Stream.of(1, 3, 5).filter(nodes -> !isFixed && nodes < scenario.cluster().nodes())

@@ -7,6 +7,7 @@ import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ final class CampaignFindings {
 
     /** Does the same for an INVALID run of which only the fingerprints are left. They are too little for a pass. */
     CampaignRun deleted(CampaignRun run) {
-        String store = run.target().replaceFirst(":.*", "");
+        String store = StoreTarget.parse(run.target()).kind();
         List<RunFinding> findings = run.fingerprints().stream()
                 .map(text -> RunFinding.ofFingerprint(store, Fingerprint.of(text), run.sentence())).toList();
         byRun.put(run.name(), findings);

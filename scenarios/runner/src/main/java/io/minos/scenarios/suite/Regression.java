@@ -4,7 +4,7 @@ import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.shrink.RepeatRate;
 import java.io.File;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ record Regression(String source, Scenario scenario, int repeat, Optional<RepeatR
         String source = file.toString();
         int repeat = ScenarioFile.repeat(source, ScenarioFile.text(file));
         Optional<RepeatRate> rate = ScenarioFile.repeatRate(source, ScenarioFile.text(file), RepeatRate::new);
-        String own = ScenarioFile.read(file).cluster().target();
+        String own = ScenarioFile.read(file).cluster().target().toString();
         List<String> builds = targets.stream().filter(target -> store(target).equals(store(own))).toList();
         return (builds.isEmpty() ? List.of(own) : builds).stream()
                 .map(target -> new Overrides(Optional.of(target).filter(other -> !other.equals(own)), Optional.empty(),
@@ -30,7 +30,7 @@ record Regression(String source, Scenario scenario, int repeat, Optional<RepeatR
     /** Returns a target without the paths of its programs. A file that describes a store is part of its identity. */
     private static List<String> store(String target) {
         List<String> parts = List.of(target.split("[:+]", -1));
-        return ConfiguredFile.ofTarget(target).isPresent() ? parts : Stream.concat(parts.stream().limit(1),
+        return StoreTarget.parse(target).file().isPresent() ? parts : Stream.concat(parts.stream().limit(1),
                 parts.stream().skip(1).filter(part -> !part.contains("/") && !new File(part).isFile())).toList();
     }
 }

@@ -47,7 +47,7 @@ final class RunNames {
     }
 
     private static List<String> subject(SuiteRun run) {
-        return List.of(run.scenario().name(), run.target().split(":", 2)[0], run.set().toString());
+        return List.of(run.scenario().name(), run.scenario().cluster().target().kind(), run.set().toString());
     }
 
     /** The targets are numbered if their words do not tell them apart briefly. */

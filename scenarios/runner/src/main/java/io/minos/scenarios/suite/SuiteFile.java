@@ -75,7 +75,7 @@ public final class SuiteFile {
     /** Names stand in the order of the suite: the place has as many digits as the last one. */
     private static String name(int place, long count, Scenario scenario, long seed) {
         String padded = String.format(Locale.ROOT, "%0" + Long.toString(count).length() + "d", place);
-        String store = scenario.cluster().target().replaceFirst(":.*", "").replaceAll("[^A-Za-z0-9-]", "-");
+        String store = scenario.cluster().target().kind().replaceAll("[^A-Za-z0-9-]", "-");
         return String.join("-", padded, scenario.name(), store, Long.toString(seed));
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set,
         int retries) {
     public String target() {
-        return scenario.cluster().target();
+        return scenario.cluster().target().toString();
     }
 
     Duration length() {

@@ -28,6 +28,7 @@ import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.load.LeasingStore.Bug;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,7 +104,7 @@ class LeaseAndLockLoadTest {
         World(Bug bug, long seed) {
             random = new SplittableRandom(seed);
             store = new LeasingStore(bug, () -> now, this::told);
-            Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 1, Map.of(), 1 << 20), List.of(LEASES, LOCKS), List.of(), Duration.ofNanos(LOAD), 200, 6,
+            Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster(StoreTarget.parse("reference"), 1, Map.of(), 1 << 20), List.of(LEASES, LOCKS), List.of(), Duration.ofNanos(LOAD), 200, 6,
                     Duration.ofSeconds(3), Duration.ZERO);
             List<Integer> clients = List.of(0, 1, 2, 3, 4, 5);
             clients.forEach(client -> processes.add(numbers++));

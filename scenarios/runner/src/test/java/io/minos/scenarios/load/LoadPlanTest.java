@@ -16,6 +16,7 @@ import io.minos.client.operation.Operation;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +32,13 @@ class LoadPlanTest {
     private static final long SECOND = 1_000 * MILLI;
 
     private static LoadPlan<String> plan(List<String> clients, List<String> readers, Duration compactEvery, WorkloadDefinition... workloads) {
-        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(workloads), List.of(), Duration.ofSeconds(10), 100,
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20), List.of(workloads), List.of(), Duration.ofSeconds(10), 100,
                 Math.max(1, clients.size()), Duration.ofSeconds(1), compactEvery);
         return LoadPlans.of(scenario, new LoadPlan.Clients<>(clients, readers, List.of()), new SplittableRandom(1));
     }
 
     private static LoadPlan<String> planFor(Predicate<Operation> answers) {
-        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS), List.of(), Duration.ofSeconds(10), 100,
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20), List.of(REGISTERS), List.of(), Duration.ofSeconds(10), 100,
                 1, Duration.ofSeconds(1), Duration.ofSeconds(1));
         return LoadPlans.of(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of()), answers, new SplittableRandom(1));
     }
@@ -165,7 +166,7 @@ class LoadPlanTest {
 
     @Test
     void sessions_write_read_elsewhere_and_read_the_past_about_the_last_compaction() {
-        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(2, 10)), List.of(), Duration.ofSeconds(10), 1,
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(2, 10)), List.of(), Duration.ofSeconds(10), 1,
                 1, Duration.ofSeconds(1), Duration.ofSeconds(1));
         LoadPlan<String> plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(List.of("a"), List.of(), List.of("s", "t")), new SplittableRandom(1));
         List<Operation> operations = play(plan, 10 * SECOND, 1_000);
@@ -178,7 +179,7 @@ class LoadPlanTest {
 
     @Test
     void a_session_rests_after_an_error() {
-        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(1, 100)), List.of(), Duration.ofSeconds(10), 1,
+        Scenario scenario = Scenario.plain("load", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20), List.of(REGISTERS, new SessionsWorkload(1, 100)), List.of(), Duration.ofSeconds(10), 1,
                 1, Duration.ofSeconds(1), Duration.ZERO);
         LoadPlan<String> plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(List.of(), List.of(), List.of("s")), new SplittableRandom(1));
         LoadPlan.Order<String> order = plan.next(0).orElseThrow();

@@ -301,7 +301,7 @@ class PlanTest {
                 "name: s\nworkloads: [{kind: register}]\ncluster: {start: ./node, adapter: ./adapter}\n");
         Scenario scenario = ScenarioFile.read(file);
 
-        assertThatThrownBy(() -> Plan.of(scenario, Stores.program(scenario.cluster().target()), false))
+        assertThatThrownBy(() -> Plan.of(scenario, Stores.program(scenario.cluster().target().toString()), false))
                 .hasMessageStartingWith("s: cluster.start runs ./node, which is not an executable file");
     }
 

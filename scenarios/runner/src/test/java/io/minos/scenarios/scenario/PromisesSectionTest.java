@@ -70,7 +70,7 @@ class PromisesSectionTest {
     void a_scenario_takes_the_promises_of_the_file_that_describes_its_target(@TempDir Path directory)
             throws IOException {
         Path store = Files.writeString(directory.resolve("store.yaml"), HEAD + "promises: {reads: eventual}");
-        var target = new Overrides(Optional.of(Programs.TARGET + store), Optional.empty(), Optional.empty(),
+        var target = new Overrides(Optional.of("program:" + store), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty());
 
         assertThat(target.apply(ScenarioFile.parse("plain.yaml", HEAD)).promises().reads())

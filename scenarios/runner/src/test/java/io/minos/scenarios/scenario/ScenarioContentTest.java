@@ -37,7 +37,7 @@ class ScenarioContentTest {
     @Test
     void fewer_nodes_other_workloads_skipped_faults_and_an_edited_file_make_another_scenario() {
         Endpoints endpoints = Endpoints.parse("http://a:1,http://b:1,http://c:1");
-        Scenario attached = Plan.of(on(endpoints.target(), 3), endpoints, false).scenario();
+        Scenario attached = Plan.of(on(endpoints.target().toString(), 3), endpoints, false).scenario();
 
         assertThat(List.of(
                 ScenarioContent.of(KILLS, on("etcd", 1)),

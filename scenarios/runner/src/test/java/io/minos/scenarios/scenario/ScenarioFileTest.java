@@ -63,7 +63,7 @@ class ScenarioFileTest {
                 seed: 99
                 """);
 
-        assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster("etcd:/opt/etcd", 5, Map.of("snapshot-count", "500", "pre-vote", "true"), 64 << 20));
+        assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster(StoreTarget.parse("etcd:/opt/etcd"), 5, Map.of("snapshot-count", "500", "pre-vote", "true"), 64 << 20));
         assertThat(scenario.workloads()).containsExactly(new RegisterWorkload(3, 7, 90, 0, 3), new SetWorkload(1, 11), new TxnWorkload(2, 4, 5, 6),
                 new LeaseWorkload(1, 4, 3, 2, 9), new LockWorkload(1, 3, 4, 5, 6, true), new WatchWorkload(9, 3, Duration.ofMillis(1500), false, false, 1, 0, false));
         assertThat(scenario.faults()).containsExactly(
@@ -86,7 +86,7 @@ class ScenarioFileTest {
     void little_needs_to_be_said() {
         Scenario scenario = ScenarioFile.parse("f.yaml", SMALL);
 
-        assertThat(scenario.cluster().target()).isEqualTo("reference");
+        assertThat(scenario.cluster().target()).hasToString("reference");
         assertThat(scenario.cluster().nodes()).isEqualTo(3);
         assertThat(scenario.faults()).isEmpty();
         assertThat(scenario.seed()).isEmpty();
@@ -251,7 +251,7 @@ class ScenarioFileTest {
         Scenario changed = new Overrides(Optional.of("etcd"), Optional.of(5), Optional.of(Overrides.duration("20")),
                 Optional.of(50.0), Optional.of(3)).apply(scenario);
 
-        assertThat(changed.cluster().target()).isEqualTo("etcd");
+        assertThat(changed.cluster().target()).hasToString("etcd");
         assertThat(changed.cluster().nodes()).isEqualTo(5);
         assertThat(changed.rate()).isEqualTo(50);
         assertThat(changed.concurrency()).isEqualTo(3);

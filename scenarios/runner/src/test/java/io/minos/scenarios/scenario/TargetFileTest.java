@@ -54,7 +54,7 @@ class TargetFileTest {
                 run().scenario(scenario("target: '" + target + "'", fault)),
                 run().target(target).scenario(scenario("start: other, adapter: cat, nodes: 2", fault))))
                 .allSatisfy(scenario -> {
-                    assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster(target, 6,
+                    assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster(StoreTarget.parse(target), 6,
                             Map.of("sync", "always", "cache", "1"), 2L << 30, Optional.of(new Hosts(List.of()))));
                     assertThat(scenario.promises().reads()).hasToString("eventual");
                 });

@@ -4,6 +4,7 @@ import io.minos.node.sim.Randomness;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.draw.Dice;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.sim.Swarm.Focus;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +49,7 @@ final class DrawnWorld {
             flags.put(EtcdFlags.WATCH_PROGRESS, dice.scaled(50, 5_000) + "ms");
         }
         long diskBytes = dice.chance(0.06) ? dice.scaled(2 * MIB, 8 * MIB) : 1 << 30;
-        return new Scenario.Cluster("reference", members, flags, diskBytes);
+        return new Scenario.Cluster(StoreTarget.DEFAULT, members, flags, diskBytes);
     }
 
     static WorldOptions of(Randomness randomness, Focus focus, Scenario.Cluster cluster) {

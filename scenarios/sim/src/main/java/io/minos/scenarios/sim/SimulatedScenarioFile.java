@@ -21,6 +21,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,7 @@ public final class SimulatedScenarioFile {
     }
 
     private static void requireSimulable(String file, Scenario scenario) {
-        if (!scenario.cluster().target().equals("reference")) {
+        if (!scenario.cluster().target().equals(StoreTarget.DEFAULT)) {
             throw new ScenarioException(file + ": cluster.target cannot be " + scenario.cluster().target() + " in the simulator, only reference");
         }
         if (scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL && fault.value("leave", Long.class) > 0)) {

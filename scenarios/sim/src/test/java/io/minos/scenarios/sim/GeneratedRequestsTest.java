@@ -25,6 +25,7 @@ import io.minos.scenarios.etcd.internal.maintenance.MaintenanceWorkload;
 import io.minos.scenarios.generator.Generator;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ class GeneratedRequestsTest {
     }
 
     private static ApiCoverage play(List<WorkloadDefinition> workloads) {
-        var scenario = Scenario.plain("all", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30),
+        var scenario = Scenario.plain("all", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 30),
                 workloads.stream().filter(workload -> workload.missing(SimulatorOffer::simulates).isEmpty()).toList(),
                 List.of(), Duration.ofSeconds(12), 300, 12, Duration.ofSeconds(2), Duration.ofMillis(500));
         Played played = SimulatedRun.play(new SimulatedScenario(scenario, WorldOptions.quiet(3),

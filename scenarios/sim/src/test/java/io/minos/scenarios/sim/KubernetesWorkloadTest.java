@@ -21,6 +21,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.etcd.internal.kubernetes.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ class KubernetesWorkloadTest {
     private static final History HISTORY = History.of(PLAYED.history());
 
     private static SimulatedScenario scenario() {
-        Scenario scenario = Scenario.plain("k8s", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20),
+        Scenario scenario = Scenario.plain("k8s", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20),
                 List.of(new KubernetesWorkload(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
                 Duration.ofSeconds(2), Duration.ZERO);
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, 0, Duration.ZERO,

@@ -11,6 +11,7 @@ import io.minos.node.sim.WorldOptions;
 import io.minos.node.sim.promise.Promises;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +162,7 @@ class SimulatedNemesisTest {
     @Test
     void a_fault_waits_for_a_snapshot_and_hits_whom_it_is_sent_to() {
         String faults = "[{kind: latency, target: n2, at: 1s, for: 11s}, {kind: kill, target: n2, at: 1s, for: 6s}, {kind: pause, target: follower, when: {snapshotOnItsWay: true}, for: 1s}]";
-        var forgetful = new Scenario.Cluster("reference", 3, Map.of("snapshot-count", "20", "snapshot-catchup-entries", "10"), 1L << 30);
+        var forgetful = new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of("snapshot-count", "20", "snapshot-catchup-entries", "10"), 1L << 30);
 
         assertThat(new World(faults).after(12).events(F.FAULT_INJECT)).as("where the log reaches back far enough").hasSize(2);
         assertThat(new World(faults, EtcdFlags.world(forgetful)).after(12).events(F.FAULT_INJECT)).hasSize(3)

@@ -21,6 +21,7 @@ import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.etcd.internal.api.ApiWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatedRunTest {
     private static SimulatedScenario quiet(List<WorkloadDefinition> workloads) {
-        Scenario scenario = Scenario.plain("quiet", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 20), workloads, List.of(), Duration.ofSeconds(10), 100, 10,
+        Scenario scenario = Scenario.plain("quiet", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20), workloads, List.of(), Duration.ofSeconds(10), 100, 10,
                 Duration.ofSeconds(2), Duration.ofSeconds(3));
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 2, 0, Duration.ZERO,
                 SimulatedScenario.WITHOUT_END);

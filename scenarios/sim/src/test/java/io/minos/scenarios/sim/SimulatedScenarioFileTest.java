@@ -18,6 +18,7 @@ import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class SimulatedScenarioFileTest {
 
     @Test
     void what_no_swarm_draws_reads_back_equal_too() {
-        Scenario scenario = Scenario.plain("odd", "said: \"it's\\odd\",\n{1.50} # \u00e9 ", new Scenario.Cluster("reference", 2, Map.of("snapshot-count", "0100"), 12_345),
+        Scenario scenario = Scenario.plain("odd", "said: \"it's\\odd\",\n{1.50} # \u00e9 ", new Scenario.Cluster(StoreTarget.parse("reference"), 2, Map.of("snapshot-count", "0100"), 12_345),
                 List.of(new SetWorkload(1, 1)),
                 List.of(new FaultSpec(FaultKind.KILL, new Target.OneOf(List.of(new Target.Any(), new Target.Named(List.of("n1", "n2")), new Target.Leader())),
                                 Map.of(), new Trigger.Every(Duration.ofNanos(1_234_567_891), Duration.ofMillis(1)), Duration.ofNanos(7)),

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.rule.register.RegisterWorkload;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class TenantsTest {
     private static SimulatedScenario quiet(int users) {
-        Scenario scenario = Scenario.plain("quiet", "", new Scenario.Cluster("reference", 3, Map.of("snapshot-count", "100"), 1 << 20), List.of(new RegisterWorkload(2, 4, 40, 0, 0)), List.of(), Duration.ofSeconds(30), 20, 4,
+        Scenario scenario = Scenario.plain("quiet", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of("snapshot-count", "100"), 1 << 20), List.of(new RegisterWorkload(2, 4, 40, 0, 0)), List.of(), Duration.ofSeconds(30), 20, 4,
                 Duration.ofSeconds(2), Duration.ZERO);
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 1, users, Duration.ZERO, SimulatedScenario.WITHOUT_END);
     }

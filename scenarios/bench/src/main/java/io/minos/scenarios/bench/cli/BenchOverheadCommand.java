@@ -5,6 +5,7 @@ import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ final class BenchOverheadCommand extends Subcommand {
                 throw new ScenarioException(launcher + " is not a launcher; name the file minos of a checkout or a package");
             }
         }
-        StoreProgram program = ENVIRONMENT.program(target);
+        StoreProgram program = ENVIRONMENT.program(StoreTarget.parse(target));
         terminal().println((program.name() + " " + program.version()).strip());
         try (var scratch = new ScratchDirectory(out)) {
             new OverheadBench(launchers, target, load, scratch.path, terminal()::println).run(rounds);

@@ -119,7 +119,7 @@ public final class AttachOptions implements RunRequest.ClusterAttachment {
             return;
         }
         for (Scenario run : breaking) {
-            terminal.println(run.name() + " breaks the cluster at " + Endpoints.of(run.cluster().target()).orElseThrow() + ", which Minos has not started:");
+            terminal.println(run.name() + " breaks the cluster at " + run.cluster().target().endpoints().orElseThrow() + ", which Minos has not started:");
             TimeLine.faults(terminal, run);
             TestCommandsWorkload.in(run.workloads()).ifPresent(commands -> terminal.println("  the test commands in "
                     + commands.directory() + " run as written; only their keys under $MINOS_PREFIX are removed"));

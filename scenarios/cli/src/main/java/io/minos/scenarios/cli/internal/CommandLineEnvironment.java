@@ -4,6 +4,7 @@ import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.reference.ReferenceNode;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ public record CommandLineEnvironment(Baseline baseline, Optional<HoldOption> hol
     }
 
     @Override
-    public StoreProgram program(String target) {
+    public StoreProgram program(StoreTarget target) {
         StoreProgram program = RunEnvironment.super.program(target);
         if (mutant().isPresent() && !(program instanceof ReferenceNode)) {
             throw new ScenarioException("--mutant " + mutant().get() + " requires --target reference (got "

@@ -63,7 +63,7 @@ class RegressionFileTest {
 
         var request = new RunRequest(CommandLineEnvironment.INSTANCE);
         String file = root.resolve("crash-no-space.yaml").toString();
-        assertThat(request.scenario(file).cluster().target()).isEqualTo("etcd:./bin/store");
+        assertThat(request.scenario(file).cluster().target()).hasToString("etcd:./bin/store");
         assertThat(request.defaultSeeds(file)).hasSize(6).containsOnly(7L);
     }
 

@@ -5,11 +5,10 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.command.ByCommand;
 import io.minos.nemesis.process.Placeholders;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.store.Stores;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,7 +23,7 @@ public final class Rehearsal {
     /** Returns the scenario without the commands and hosts of an existing cluster, unless the run is for that one. */
     public static Scenario of(Scenario written, Overrides options) {
         if (written.cluster().isMaelstrom()
-                || Endpoints.of(options.target().orElse(written.cluster().target())).isPresent()) {
+                || options.target().map(StoreTarget::parse).orElse(written.cluster().target()).endpoints().isPresent()) {
             return written;
         }
         return (namesExistingCluster(written) ? written.withoutHosts() : written).withFaults(written.faults().stream()
@@ -51,7 +50,7 @@ public final class Rehearsal {
         }
         boolean lacksHosts = fault.runsOnHost() && options.hosts().or(written.cluster()::hosts).isEmpty();
         boolean clusterIsOpen =
-                written.cluster().target().equals(Stores.DEFAULT_TARGET) && options.target().isPresent();
+                written.cluster().target().equals(StoreTarget.DEFAULT) && options.target().isPresent();
         return namesExistingCluster(written) || !written.experiment().equals(Experiment.NONE)
                 || fault.parameters().containsKey(Parameters.REHEARSAL.name())
                 || fault.parameters().containsKey(ByCommand.CONTAINERS.name())
@@ -59,7 +58,7 @@ public final class Rehearsal {
     }
 
     private static boolean namesExistingCluster(Scenario written) {
-        return Endpoints.of(written.cluster().target()).isPresent();
+        return written.cluster().target().endpoints().isPresent();
     }
 
     private static boolean injectHas(FaultSpec fault, String placeholder) {

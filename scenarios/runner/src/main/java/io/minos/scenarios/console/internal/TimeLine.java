@@ -9,7 +9,6 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.BlastRadius;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
@@ -34,7 +33,7 @@ public final class TimeLine {
         Scenario scenario = plan.scenario();
         String workloads = scenario.cluster().isMaelstrom() ? "Maelstrom's " + MaelstromFile.of(scenario.cluster()).test().name()
                 : scenario.workloads().stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", "));
-        String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
+        String nodes = scenario.cluster().target().endpoints().map(urls -> "the nodes at " + urls)
                 .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
         String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"
                 : "ask for " + Quantities.number(scenario.rate()) + " operations a second";

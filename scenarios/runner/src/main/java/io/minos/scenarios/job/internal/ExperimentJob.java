@@ -74,7 +74,7 @@ public final class ExperimentJob {
         this.file = file;
         this.discovery = discovery;
         Scenario written = ScenarioFile.read(file);
-        Endpoints endpoints = Endpoints.of(written.cluster().target()).orElseThrow(() -> new ScenarioException(
+        Endpoints endpoints = written.cluster().target().endpoints().orElseThrow(() -> new ScenarioException(
                 file + " must name the pods in cluster.attach, such as [db-0.db:7000, db-1.db:7000]"));
         pods = Pods.of(endpoints);
         Plan plan = Plan.of(written, endpoints, false);

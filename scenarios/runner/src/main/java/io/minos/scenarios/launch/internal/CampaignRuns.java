@@ -10,7 +10,6 @@ import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.scenario.Abort;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -47,7 +46,7 @@ public final class CampaignRuns {
     /** @throws ScenarioException if the directory has a run that is no evidence for the present build */
     public static void requireSameBuilds(Suite suite, Path directory, RunEnvironment environment) {
         TargetBuilds.objection(directory, target -> suite.runs().stream().filter(run -> run.target().equals(target))
-                .limit(Endpoints.of(target).isPresent() ? 0 : 1)
+                .filter(run -> run.scenario().cluster().target().endpoints().isEmpty()).limit(1)
                 .map(run -> TargetBuilds.of(environment, run.scenario().cluster())).toList()).ifPresent(objection -> {
                     throw new ScenarioException(directory + " " + objection + "; give another directory");
                 });

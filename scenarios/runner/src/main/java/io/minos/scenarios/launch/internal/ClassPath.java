@@ -51,7 +51,7 @@ public final class ClassPath implements AutoCloseable {
     }
 
     private static boolean hasUsersClasses(Scenario scenario) {
-        boolean namesClass = scenario.cluster().target().split(":", 2)[0].contains(".");
+        boolean namesClass = scenario.cluster().target().isClass();
         return namesClass || Stream.concat(Stores.all().stream(), scenario.workloads().stream())
                 .anyMatch(part -> !part.getClass().getName().startsWith("io.minos."));
     }

@@ -39,13 +39,13 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.runner.internal.RunActivity;
 import io.minos.scenarios.runner.internal.ageing.StateCollection;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.shrink.ShrinkResult;
@@ -149,7 +149,7 @@ public final class DrawnRuns implements HuntRunner {
                 .toList();
         Map<String, String> set = new HashMap<>(overrides.set());
         if (file.isEmpty()) {
-            targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget)
+            targets.stream().findFirst().map(StoreTarget::parse).flatMap(StoreTarget::file)
                     .ifPresent(named -> named.values().forEach(set::putIfAbsent));
         }
         Scenario subject = subject(environment, file, targets, overrides.setting(set), avoidKnownBugs);
@@ -162,7 +162,7 @@ public final class DrawnRuns implements HuntRunner {
 
     /** A target that names a file stands for that file. */
     private static Optional<String> source(Optional<String> file, List<String> targets) {
-        return file.or(() -> targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget).map(ConfiguredFile::file)
+        return file.or(() -> targets.stream().findFirst().map(StoreTarget::parse).flatMap(StoreTarget::file).map(ConfiguredFile::file)
                 .filter(Catalogue::isFile));
     }
     private static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
@@ -173,7 +173,7 @@ public final class DrawnRuns implements HuntRunner {
         Scenario subject = Catalogue.find(source,
                 new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
                         overrides.hosts(), overrides.set()));
-        if (Endpoints.of(subject.cluster().target()).isPresent()) {
+        if (subject.cluster().target().endpoints().isPresent()) {
             throw new ScenarioException(NO_EXISTING_CLUSTER);
         }
         if (subject.cluster().isMaelstrom()) {
@@ -183,14 +183,14 @@ public final class DrawnRuns implements HuntRunner {
             }
             new RunPlanner(environment, overrides.set()).plan(source, subject);
         } else {
-            Stream.concat(Stream.of(subject.cluster().target()), targets.stream()).forEach(environment::program);
+            Stream.concat(Stream.of(subject.cluster().target()), targets.stream().map(StoreTarget::parse)).forEach(environment::program);
         }
         return avoidKnownBugs ? subject.avoidingKnownBugs(true) : subject;
     }
 
     /** The digest covers the builds, so that a hunt does not go on with another and count the time of the old one. */
     public HuntSubject described() {
-        String target = subject.cluster().target();
+        StoreTarget target = subject.cluster().target();
         List<Path> files = new ArrayList<>();
         String title;
         if (subject.cluster().isMaelstrom()) {
@@ -210,9 +210,9 @@ public final class DrawnRuns implements HuntRunner {
         parts.put("the other versions", otherVersions.toString());
         parts.put("the planted bug", environment.mutant().orElse(""));
         parts.put("the store's build", Sha256.ofFiles(files).orElse(""));
-        ConfiguredFile.ofTarget(target).ifPresent(description -> {
+        target.file().ifPresent(description -> {
             parts.put("the store's commands", ScenarioFile.clusterText(description.path()));
-            if (target.startsWith(Programs.TARGET)) {
+            if (target.isProgram()) {
                 if (environment.program(target) instanceof ComposeProgram compose) {
                     parts.put("the store's build", compose.images() + otherPrograms()
                             .map(other -> Sha256.factsOfBuild(other).toString()).collect(Collectors.joining()));
@@ -225,11 +225,11 @@ public final class DrawnRuns implements HuntRunner {
         });
         String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));
         // Older hunts lack this part. It stays out of the identity, so that they can still be resumed.
-        if (target.startsWith(Programs.TARGET) && environment.program(target) instanceof ComposeProgram compose) {
+        if (target.isProgram() && environment.program(target) instanceof ComposeProgram compose) {
             parts.put("the Compose file's variables", compose.settings());
         }
         parts.replaceAll((name, text) -> Sha256.ofText(text));
-        return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
+        return new HuntSubject(title, target.toString(), identity, parts, List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()
                         .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList(), set,
                 draw.machineLacks(), draw.conditions());

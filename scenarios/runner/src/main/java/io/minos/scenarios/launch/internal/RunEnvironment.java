@@ -5,9 +5,8 @@ import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
@@ -54,13 +53,13 @@ public interface RunEnvironment {
     default void logInto(Path directory) {}
 
     /** @throws ScenarioException if there is no such store, or it is not installed */
-    default StoreProgram program(String target) {
-        if (Endpoints.of(target).isPresent()) {
+    default StoreProgram program(StoreTarget target) {
+        if (target.endpoints().isPresent()) {
             throw new ScenarioException("only 'minos run' tests an existing cluster");
         }
-        requireTarget(target);
+        requireTarget(target.toString());
         try {
-            return Stores.program(target);
+            return Stores.program(target.toString());
         } catch (IOException | IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }
@@ -68,10 +67,10 @@ public interface RunEnvironment {
 
     /** @throws ScenarioException if the target names no store */
     default void requireTarget(String target) {
-        if (!ScenarioFile.isTarget(target) && target.matches(".*\\.ya?ml")) {
+        if (!StoreTarget.isKnown(target) && target.matches(".*\\.ya?ml")) {
             throw new ScenarioException(parameter("--target") + " cannot be a file; for the store that the file "
                     + "describes, write program:" + target);
-        } else if (!ScenarioFile.isTarget(target)) {
+        } else if (!StoreTarget.isKnown(target)) {
             throw new ScenarioException(parameter("--target") + " cannot be \"" + target + "\"; allowed are "
                     + String.join(", ", Stores.targets()) + Typos.hint(target, Stores.targets()));
         }

@@ -17,6 +17,7 @@ import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.segment.Segmentation;
 import io.minos.scenarios.store.AttachableStore;
@@ -219,14 +220,14 @@ public final class RunRequest {
 
     private Overrides overrides(Optional<Duration> duration) {
         Optional<Endpoints> existing = attachment == null ? Optional.empty() : attachment.endpoints()
-                .map(all -> target == null ? all : all.through(target));
+                .map(all -> target == null ? all : all.through(StoreTarget.parse(target)));
         if (existing.isPresent() && ((target != null && existing.get().client().isEmpty()) || nodes != null)) {
             throw new ScenarioException("--attach excludes --nodes and a built-in --target, since the cluster already exists");
         }
         if (target != null) {
             environment.requireTarget(target);
         }
-        return new Overrides(existing.map(Endpoints::target).or(() -> Optional.ofNullable(target)),
+        return new Overrides(existing.map(all -> all.target().toString()).or(() -> Optional.ofNullable(target)),
                 existing.map(all -> all.urls().size()).or(() -> Optional.ofNullable(nodes)), duration,
                 Optional.ofNullable(rate), Optional.ofNullable(concurrency),
                 Optional.ofNullable(hosts).map(text -> Hosts.parse(environment.parameter("--hosts"), text)), set);
@@ -309,7 +310,7 @@ public final class RunRequest {
             throw new ScenarioException(
                     "--workload and --upgrade-to do not apply to a Maelstrom program, whose file names its workload");
         }
-        Optional<Endpoints> existing = Endpoints.of(chosen.cluster().target());
+        Optional<Endpoints> existing = chosen.cluster().target().endpoints();
         refuseHold(environment, chosen);
         if (existing.isPresent() && attachment != null) {
             segments(source, chosen, () -> Optional.of("an existing cluster cannot be reset between segments"), console);
@@ -330,7 +331,7 @@ public final class RunRequest {
     /** A property of the tests is for all of them, so a test that cannot be held runs as usual. */
     static void refuseHold(RunEnvironment environment, Scenario scenario) {
         if (environment.hold().isEmpty() || !environment.ownsProcess()) return;
-        if (Endpoints.of(scenario.cluster().target()).isPresent()) {
+        if (scenario.cluster().target().endpoints().isPresent()) {
             throw new ScenarioException("--hold would leave faults in force on an existing cluster; give --fail-fast, "
                     + "which heals them and leaves the nodes running");
         } else if (scenario.cluster().isMaelstrom()) {
@@ -379,7 +380,7 @@ public final class RunRequest {
 
     /** Returns a new store for an existing cluster that a plug-in reaches, since each run needs its own. */
     private Optional<StoreProgram> plugIn(Scenario.Cluster cluster) {
-        return Endpoints.of(cluster.target()).flatMap(endpoints -> plugIn(endpoints, cluster.flags()));
+        return cluster.target().endpoints().flatMap(endpoints -> plugIn(endpoints, cluster.flags()));
     }
 
     private Optional<StoreProgram> plugIn(Endpoints endpoints, Map<String, String> flags) {
@@ -387,7 +388,7 @@ public final class RunRequest {
             if (!attachment.request(endpoints, flags).user().isEmpty()) {
                 throw new ScenarioException("--user does not reach your own client; let that read the environment");
             }
-            return Optional.of(environment.program(endpoints.client()));
+            return endpoints.client().map(environment::program);
         }
         try {
             return attachment == null || endpoints.store().isEmpty() ? Optional.empty()
@@ -399,7 +400,7 @@ public final class RunRequest {
 
     /** Returns the store that the options name; empty if they name none, or no {@link StoreProgram} describes it. */
     public Optional<StoreProgram> store() {
-        return target != null && Stores.isTarget(target) ? Optional.of(environment.program(target))
+        return target != null && Stores.isTarget(target) ? Optional.of(environment.program(StoreTarget.parse(target)))
                 : Optional.ofNullable(attachment).flatMap(ClusterAttachment::endpoints).flatMap(all -> plugIn(all, set));
     }
 
@@ -416,7 +417,7 @@ public final class RunRequest {
             return Optional.empty();
         }
         Duration length = segment != null ? Overrides.duration(segment) : Segmentation.usualLength(
-                Endpoints.of(whole.cluster().target()).isPresent() ? whole : scenario(source, Optional.empty()));
+                whole.cluster().target().endpoints().isPresent() ? whole : scenario(source, Optional.empty()));
         Optional<String> why = whyImpossible.get();
         if (segment != null && why.isPresent()) {
             throw new ScenarioException("--segment does not apply to this run: " + why.get());

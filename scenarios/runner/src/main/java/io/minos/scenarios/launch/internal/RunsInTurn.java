@@ -1,8 +1,8 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.Stores;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ public record RunsInTurn(List<String> targets, List<String> scenarios, SeedRange
     public static final List<String> SIDES = List.of("a", "b");
 
     public RunsInTurn {
-        targets.stream().filter(target -> !ScenarioFile.isTarget(target)).findFirst().ifPresent(wrong -> {
+        targets.stream().filter(target -> !StoreTarget.isKnown(target)).findFirst().ifPresent(wrong -> {
             throw new ScenarioException("--targets cannot have \"" + wrong + "\"; allowed are " + String.join(", ", Stores.targets()));
         });
     }

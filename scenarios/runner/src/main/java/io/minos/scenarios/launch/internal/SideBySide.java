@@ -8,10 +8,10 @@ import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.cluster.internal.FreeProcessors;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.shrink.ScenarioRunner;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -77,18 +77,18 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     }
 
     static boolean isBuiltIn(Scenario scenario) {
-        return StoreProfile.bundled(scenario.cluster().target().split(":", 2)[0]).isPresent();
+        return StoreProfile.bundled(scenario.cluster().target().kind()).isPresent();
     }
 
     /** Minos does not see what containers, Java code and the commands of faults and tests touch. */
     static boolean canObserve(RunEnvironment environment, Scenario scenario) {
-        String target = scenario.cluster().target();
+        StoreTarget target = scenario.cluster().target();
         if (scenario.cluster().isMaelstrom() || usesOtherHosts(scenario)
                 || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND)
                 || TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return false;
         }
-        return !target.startsWith(Programs.TARGET) ? isBuiltIn(scenario)
+        return !target.isProgram() ? isBuiltIn(scenario)
                 : !(environment.program(target) instanceof ComposeProgram);
     }
 

@@ -37,7 +37,7 @@ public final class MaelstromFile {
      * @throws ScenarioException if the file names none, or has a mistake
      */
     public static MaelstromProgram of(Scenario.Cluster cluster) {
-        ConfiguredFile source = ConfiguredFile.parse(cluster.target().substring(Scenario.Cluster.MAELSTROM.length()));
+        ConfiguredFile source = cluster.target().file().orElseThrow();
         Path file = source.path();
         if (!Files.isRegularFile(file) || (Files.isExecutable(file) && !file.toString().matches(".*\\.ya?ml"))) {
             throw new ScenarioException("there is no scenario file " + file + "; --target maelstrom: takes one with"

@@ -23,6 +23,7 @@ import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.TimedLoad;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
     public static Scenario scenario(MaelstromProgram program, int concurrency, double rate, Duration load,
             Duration timeout, List<FaultSpec> faults) {
         int nodes = program.names().size();
-        var cluster = new Scenario.Cluster(Scenario.Cluster.MAELSTROM + program.title(), nodes, Map.of(), 1);
+        var cluster = new Scenario.Cluster(new StoreTarget.Maelstrom(program.title()), nodes, Map.of(), 1);
         return Scenario.plain(program.test().name(), "", cluster, List.of(), nodes > 1 ? faults : List.of(), load, rate,
                 concurrency, timeout, Duration.ZERO);
     }

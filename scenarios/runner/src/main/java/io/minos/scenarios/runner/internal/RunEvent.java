@@ -20,6 +20,7 @@ import io.minos.scenarios.runner.TimedLoad;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.StoreProgram;
@@ -76,10 +77,10 @@ public final class RunEvent {
 
     /** Records the settings of the build that the run counts for. */
     private static void recordSettings(Scenario scenario, Options options, BuildSource initial, ObjectNode facts) {
-        String first = scenario.cluster().target();
+        String first = scenario.cluster().target().toString();
         String last = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next() : first;
         boolean isSame = last.equals(first) || Upgrades.isImage(last);
-        BuildSettings.ofRun(isSame ? first : last, scenario.cluster().flags(), options.written().cluster().flags(),
+        BuildSettings.ofRun(StoreTarget.parse(isSame ? first : last), scenario.cluster().flags(), options.written().cluster().flags(),
                 isSame ? initial : BuildSource.of(Upgrades.program(scenario, last))).addTo(facts);
     }
 
@@ -92,7 +93,7 @@ public final class RunEvent {
         }
         String last = targets.iterator().next();
         StoreProgram program =
-                last.equals(scenario.cluster().target()) ? Upgrades.program(last) : Upgrades.program(scenario, last);
+                last.equals(scenario.cluster().target().toString()) ? Upgrades.program(last) : Upgrades.program(scenario, last);
         facts.put(Provenance.FINAL_TARGET, program.name()).put(Provenance.FINAL_VERSION, program.version());
         Optional.ofNullable(Sha256.factsOfBuild(program).get(Provenance.SHA256))
                 .ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));

@@ -5,9 +5,7 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.StoreAge;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,13 +86,8 @@ public final class ScenarioCopy {
 
     /** Returns the scenario with this seed, and with a target that does not depend on the working directory. */
     public static Scenario portable(Scenario scenario, long seed) {
-        String[] target = scenario.cluster().target().split(":", 2);
-        Scenario.Cluster cluster = scenario.cluster();
-        ConfiguredFile named = ConfiguredFile.parse(target[target.length - 1]);
-        if (target.length == 2 && new File(named.file()).exists()) {
-            String absolute = target[0] + ":" + named.path().toAbsolutePath().normalize() + named.query();
-            cluster = Components.changed(cluster, Map.<String, Object>of("target", absolute)::getOrDefault);
-        }
+        Scenario.Cluster cluster = Components.changed(scenario.cluster(),
+                Map.<String, Object>of("target", scenario.cluster().target().absolute())::getOrDefault);
         return Components.changed(scenario,
                 Map.<String, Object>of("cluster", cluster, "seed", OptionalLong.of(seed))::getOrDefault);
     }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,17 +17,11 @@ import java.util.stream.Collectors;
  * Whatever keeps a run's target therefore also keeps the configuration of its store.
  */
 public record ConfiguredFile(String file, Map<String, String> values) {
-    private static final Pattern TARGET = Pattern.compile("(program|maelstrom):.+", Pattern.DOTALL);
     private static final Pattern ASSIGNMENT =
             Pattern.compile(ScenarioParameters.NAME + "=([^%]++|%\\p{XDigit}{2})*+");
 
     public ConfiguredFile {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
-    }
-
-    /** Returns the file that describes the store of this target, if a file does. */
-    public static Optional<ConfiguredFile> ofTarget(String target) {
-        return TARGET.matcher(target).matches() ? Optional.of(parse(target.split(":", 2)[1])) : Optional.empty();
     }
 
     /** Reads what follows the colon in a target. */

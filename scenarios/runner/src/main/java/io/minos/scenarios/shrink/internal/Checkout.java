@@ -2,6 +2,7 @@ package io.minos.scenarios.shrink.internal;
 
 import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,16 +32,16 @@ record Checkout(Path root) {
     }
 
     /** Returns the target with relative paths. Parameters that name something outside the checkout stay as they are. */
-    String target(String target) {
-        return ConfiguredFile.ofTarget(target).map(store -> {
+    StoreTarget target(StoreTarget target) {
+        return target.file().map(store -> {
             Map<String, String> values = new TreeMap<>(store.values());
             Path file = root.resolve(require(store.file())).normalize();
             // A store's commands run in the directory of its file.
             values.replaceAll((name, value) -> !value.startsWith("/") ? value : find(Path.of(value))
                     .map(found -> "./" + file.resolveSibling("").relativize(root.resolve(found))).orElse(value));
-            return target.split(":", 2)[0] + ":" + root.relativize(file) + new ConfiguredFile("", values).query();
-        }).orElseGet(() -> PATH_IN_TARGET.matcher(target)
-                .replaceAll(path -> Matcher.quoteReplacement("./" + require(path.group()))));
+            return target.describedBy(new ConfiguredFile(root.relativize(file).toString(), values));
+        }).orElseGet(() -> StoreTarget.parse(PATH_IN_TARGET.matcher(target.toString())
+                .replaceAll(path -> Matcher.quoteReplacement("./" + require(path.group())))));
     }
 
     /** A file among a run's results does not count, because results are not committed. */

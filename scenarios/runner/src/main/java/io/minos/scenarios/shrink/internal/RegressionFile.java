@@ -13,7 +13,7 @@ import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.shrink.RepeatRate;
 import io.minos.scenarios.shrink.ShrinkResult;
@@ -107,7 +107,7 @@ public final class RegressionFile {
                 + scenario.cluster().target() + "."));
         lines.addAll(odds);
         if (hasState) lines.add(copyState(directory.resolve(name + ".zip")));
-        ConfiguredFile.ofTarget(scenario.cluster().target()).filter(target -> !target.values().isEmpty())
+        scenario.cluster().target().file().filter(target -> !target.values().isEmpty())
                 .ifPresent(target -> lines.add("It keeps the parameters of the failing run. If your fix is one of "
                         + "them, change it in the file's target."));
         ABSOLUTE_PATH.matcher(body).results().map(path -> path.group().replace("%2F", "/")).distinct()
@@ -134,9 +134,9 @@ public final class RegressionFile {
         Path file = shrunk.resolve(ScenarioCopy.FILE);
         JsonNode scenario = tree(new YAMLMapper(), file);
         String text = ScenarioFile.text(file).replaceAll("(?m)^(#|name:|description:|repeatRate:).*\\R", "");
-        String before = scenario.at("/cluster/target").asText();
-        String target = chosenTarget.orElseGet(() -> checkout.target(before));
-        text = replaced(text, "{target: ", before, target);
+        StoreTarget before = StoreTarget.parse(scenario.at("/cluster/target").asText());
+        StoreTarget target = chosenTarget.map(StoreTarget::parse).orElseGet(() -> checkout.target(before));
+        text = replaced(text, "{target: ", before.toString(), target.toString());
         for (String place : Set.copyOf(scenario.path("workloads").findValuesAsText("directory"))) {
             Path here = besideStore(Path.of(place), before, target).or(() -> checkout.find(Path.of(place)))
                     .orElseThrow(() -> new ScenarioException("a workload of the finding needs " + place
@@ -148,9 +148,9 @@ public final class RegressionFile {
     }
 
     /** A directory at or below that of the store's file has moved with that file. */
-    private static Optional<Path> besideStore(Path place, String targetBefore, String target) {
-        return ConfiguredFile.ofTarget(targetBefore).map(store -> store.path().getParent()).filter(place::startsWith)
-                .flatMap(home -> ConfiguredFile.ofTarget(target)
+    private static Optional<Path> besideStore(Path place, StoreTarget targetBefore, StoreTarget target) {
+        return targetBefore.file().map(store -> store.path().getParent()).filter(place::startsWith)
+                .flatMap(home -> target.file()
                         .map(store -> store.path().resolveSibling(home.relativize(place))));
     }
 

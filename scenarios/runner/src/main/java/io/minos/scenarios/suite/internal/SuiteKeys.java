@@ -10,8 +10,8 @@ import io.minos.format.ValueType;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ public final class SuiteKeys {
     }
 
     private static String target(String text) {
-        if (ScenarioFile.isTarget(text)) return text;
+        if (StoreTarget.isKnown(text)) return text;
         throw new IllegalArgumentException("cannot be \"" + text + "\"; allowed are "
                 + String.join(", ", Stores.targets()) + Typos.hint(text, Stores.targets()));
     }

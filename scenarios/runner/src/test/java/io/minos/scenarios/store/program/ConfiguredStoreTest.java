@@ -18,7 +18,6 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
@@ -88,7 +87,7 @@ class ConfiguredStoreTest {
 
     private List<String> start(Scenario scenario, String node) throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-        return Stores.program(scenario.cluster().target())
+        return Stores.program(scenario.cluster().target().toString())
                 .command(new NodePlace(node, directory, List.of(address), address,
                 Map.of(node, List.of(address)), OptionalLong.empty()), scenario.cluster().flags());
     }
@@ -98,7 +97,7 @@ class ConfiguredStoreTest {
         String value = "a 'b\" $(echo c); d: [e] #&f=%?";
         ScenarioCopy.write(directory, with("tag=" + value, "cache=9").scenario(file("")), 1);
         Scenario saved = ScenarioFile.read(directory.resolve(ScenarioCopy.FILE));
-        Programs programs = ScenarioFile.programs(ConfiguredFile.ofTarget(saved.cluster().target()).orElseThrow());
+        Programs programs = ScenarioFile.programs(saved.cluster().target().file().orElseThrow());
 
         assertThat(programs.name()).isEqualTo("kv");
         assertThat(start(saved, "n1")).endsWith("echo", value, "always", "--cache=9");
@@ -199,7 +198,7 @@ class ConfiguredStoreTest {
             throws IOException {
         // Only about one run in ten changes the members, and the kinds share those runs.
         List<Scenario> drawn = drawn(hunt("operators: {" + actions + "}"), 64 * kinds.split(" ", -1).length);
-        StoreProgram program = Stores.program(drawn.get(0).cluster().target());
+        StoreProgram program = Stores.program(drawn.get(0).cluster().target().toString());
 
         assertThat(drawn.stream().flatMap(run -> run.faultKinds().stream())
                 .filter(kind -> kind.definition().action().isPresent() || kind == FaultKind.FAILOVER)

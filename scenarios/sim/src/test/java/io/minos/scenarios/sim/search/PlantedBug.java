@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.Violation;
@@ -56,7 +57,7 @@ final class PlantedBug implements Simulator {
             Target target = second == 9 ? new Target.Named(List.of("n5")) : new Target.Leader();
             faults.add(new FaultSpec(kind, target, Map.of(), new Trigger.After(Duration.ofSeconds(second)), Duration.ofSeconds(2)));
         }
-        var scenario = Scenario.plain("large", "", new Scenario.Cluster("reference", 5, Map.of("snapshot-count", "50"), 1 << 30),
+        var scenario = Scenario.plain("large", "", new Scenario.Cluster(StoreTarget.parse("reference"), 5, Map.of("snapshot-count", "50"), 1 << 30),
                 List.of(new RegisterWorkload(4, 5, 120, 0, 0), new SetWorkload(2, 300), new TxnWorkload(2, 3, 3, 60), new WatchWorkload(4, 1, Duration.ofSeconds(4), false, false, 1, 0, false)),
                 faults, Duration.ofSeconds(60), 100, 8, Duration.ofSeconds(1), Duration.ofSeconds(5));
         WorldOptions quiet = WorldOptions.quiet(5);

@@ -15,6 +15,7 @@ import io.minos.node.sim.WorldOptions;
 import io.minos.reports.Reports;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -104,7 +105,7 @@ class SimulationDirectoryTest {
 
     private static SimulatedScenario small() {
         List<WorkloadDefinition> workloads = List.of(new RegisterWorkload(3, 5, 40, 0, 0), new SetWorkload(1, 50), new WatchWorkload(2, 1, Duration.ofSeconds(2), false, false, 1, 0, false));
-        Scenario scenario = Scenario.plain("small", "", new Scenario.Cluster("reference", 3, Map.of(), 1 << 30), workloads, List.of(), Duration.ofSeconds(4), 100, 6,
+        Scenario scenario = Scenario.plain("small", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 30), workloads, List.of(), Duration.ofSeconds(4), 100, 6,
                 Duration.ofSeconds(2), Duration.ZERO);
         return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, 0, Duration.ZERO,
                 SimulatedScenario.WITHOUT_END);

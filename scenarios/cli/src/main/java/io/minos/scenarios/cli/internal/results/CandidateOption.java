@@ -8,6 +8,7 @@ import io.minos.scenarios.policy.BuildAttribution.Given;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.suite.SuiteFile;
 import java.io.File;
@@ -30,9 +31,9 @@ record CandidateOption(List<Given> builds, List<CandidatePattern> names) {
         List<Given> builds = new ArrayList<>();
         List<CandidatePattern> names = new ArrayList<>();
         for (String text : texts) {
-            if ((text.contains(":") && ScenarioFile.isTarget(text))
+            if ((text.contains(":") && StoreTarget.isKnown(text))
                     || (hasClassPath && text.contains(".") && !isYaml(text) && Stores.isTarget(text))) {
-                builds.add(given(cluster(text, Map.of()), text));
+                builds.add(given(cluster(StoreTarget.parse(text), Map.of()), text));
             } else if (isYaml(text)) {
                 clustersIn(Path.of(text)).map(stated -> cluster(stated.target(), stated.flags())).distinct()
                         .forEach(cluster -> builds.add(given(cluster, text)));
@@ -54,14 +55,14 @@ record CandidateOption(List<Given> builds, List<CandidatePattern> names) {
     /** Returns the settings that a target's file gives now; nothing if it is gone, or no longer describes a store. */
     static Optional<Map<String, String>> settingsOf(String target) {
         try {
-            return Optional.of(TargetBuilds.settings(Subcommand.ENVIRONMENT, cluster(target, Map.of())));
+            return Optional.of(TargetBuilds.settings(Subcommand.ENVIRONMENT, cluster(StoreTarget.parse(target), Map.of())));
         } catch (ScenarioException unreadable) {
             return Optional.empty();
         }
     }
 
     /** Its number of nodes and the size of its disks do not matter to a build. */
-    private static Scenario.Cluster cluster(String target, Map<String, String> flags) {
+    private static Scenario.Cluster cluster(StoreTarget target, Map<String, String> flags) {
         return new Scenario.Cluster(target, 1, flags, 1);
     }
 
@@ -81,7 +82,7 @@ record CandidateOption(List<Given> builds, List<CandidatePattern> names) {
     }
 
     private static Given given(Scenario.Cluster cluster, String text) {
-        if (!cluster.isMaelstrom() && !Stores.isTarget(cluster.target())) {
+        if (!cluster.isMaelstrom() && !Stores.isTarget(cluster.target().toString())) {
             throw new ScenarioException("--candidate " + text + " names an existing cluster, whose files Minos cannot"
                     + " read; give its store and version, such as 'etcd 3.6.17@none'");
         }

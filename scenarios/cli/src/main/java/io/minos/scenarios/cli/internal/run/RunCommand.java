@@ -26,6 +26,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.scenario.StoreTarget;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -181,9 +182,9 @@ public final class RunCommand extends StoreCommand {
 
     @Override
     protected int perform() {
-        if (target != null && target.startsWith(Scenario.Cluster.MAELSTROM)
+        if (target != null && StoreTarget.isKnown(target) && StoreTarget.parse(target) instanceof StoreTarget.Maelstrom program
                 && Workloads.names().containsAll(scenarios)) {
-            return maelstrom(target.substring(Scenario.Cluster.MAELSTROM.length()));
+            return maelstrom(program.written());
         }
         PrintWriter terminal = terminal();
         RunRequest request = request();

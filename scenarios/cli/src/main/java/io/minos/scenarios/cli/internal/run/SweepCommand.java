@@ -16,6 +16,7 @@ import io.minos.scenarios.launch.internal.SideBySide;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ public final class SweepCommand extends StoreCommand {
                 failFast, posix);
         Optional<String> store = Optional.ofNullable(target);
         store.ifPresent(ENVIRONMENT::requireTarget);
-        String source = file != null ? file : store.flatMap(ConfiguredFile::ofTarget).map(ConfiguredFile::file)
+        String source = file != null ? file : store.map(StoreTarget::parse).flatMap(StoreTarget::file).map(ConfiguredFile::file)
                 .filter(Catalogue::isFile).orElse("smoke");
         Scenario subject = Catalogue.find(source, new Overrides(store, Optional.ofNullable(nodes), Optional.empty(),
                 Optional.empty(), Optional.empty()).setting(set.values()));

@@ -4,8 +4,8 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.logs.internal.PlainText;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
@@ -47,7 +47,7 @@ public final class TargetsCommand extends StoreCommand {
         TextTable table = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
                 new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
         Stores.all().forEach(kind -> add(table, kind));
-        table.addRowValues(Scenario.Cluster.MAELSTROM + "FILE", "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
+        table.addRowValues(new StoreTarget.Maelstrom("FILE").toString(), "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
         PlainText.document(terminal(), table.toString());
         terminal().flush();
         return 0;

@@ -15,7 +15,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.runner.internal.recovery.Concurrently;
-import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shape.internal.RunShapes;
 import java.time.Duration;
@@ -58,7 +57,7 @@ public final class BallastWriter {
     public static void write(BallastWorkload ballast, Scenario scenario, SystemUnderTest system, Recorder recorder,
             ProcessIds ids) {
         int count = Math.min(WRITERS_MAX, scenario.concurrency());
-        long pauseMillis = Endpoints.of(scenario.cluster().target()).isEmpty() ? 0
+        long pauseMillis = scenario.cluster().target().endpoints().isEmpty() ? 0
                 : (long) Math.ceil(1_000.0 * count / scenario.rate());
         // So many keys meet every form, whatever the seed. The ballast has its own size of values.
         Shapes sent = RunShapes.of(scenario, system.capability(Shapes.class).orElse(Shapes.NONE));
