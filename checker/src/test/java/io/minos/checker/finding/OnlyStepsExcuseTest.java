@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fault that may lose writes excuses what a step in its window explains, and nothing else. */
@@ -217,6 +218,21 @@ class OnlyStepsExcuseTest {
         assertThat(check(under.apply(NOT_DURABLE), Certification.NAME).facts()).containsEntry("steps", Map.of("lost-write", 1L));
         assertThat(under.apply(NOT_DURABLE).verdict()).isEqualTo(Verdict.VALID);
         assertThat(under.apply(STRONGEST + "'durable':true}").verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, 3, false", "b, 4, true", "a, 3, false"})
+    void a_write_that_survives_a_loss_keeps_its_revision(String value, long mod, boolean isWrong) {
+        var store = new Store(NOT_DURABLE);
+        store.write("r/kept", "a");
+        store.write("r/kept", value);
+        store.write("r/lost", "a");
+        store.fault("kill", 1);
+        store.read("r/lost", "null");
+        store.script.sleep(600);
+        store.read("r/kept", kv("r/kept", value, 2, mod, 2, 0));
+
+        assertThat(store.script.judge(directory).verdict()).isEqualTo(isWrong ? Verdict.INVALID : Verdict.VALID);
     }
 
     @Test

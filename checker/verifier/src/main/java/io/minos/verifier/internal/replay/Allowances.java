@@ -122,6 +122,10 @@ public final class Allowances {
                 .mapToLong(Window::toNanos).max().orElse(Long.MIN_VALUE);
     }
 
+    boolean onlyUndo() {
+        return windows.keySet().stream().allMatch(Deviation::undoes);
+    }
+
     public boolean allows(Deviation deviation) {
         return windows.containsKey(deviation);
     }

@@ -44,6 +44,8 @@ public final class ReplayScope {
     /** The keys of Minos's own probes, some of which are written outside the history. */
     private static final String PROBES = "p/";
 
+    private record Written(String key, @Nullable String value) {}
+
     private final HistoryHeader header;
     private final Claim claim;
     private final Allowances allowances;
@@ -51,6 +53,8 @@ public final class ReplayScope {
     private final Set<OperationFamily> families = EnumSet.noneOf(OperationFamily.class);
     private final long lastLossNanos;
     private final boolean revisions;
+    /** Whether steps can only undo writes, so that a write that survives still has its revision. */
+    private final boolean keepsMods;
     private final boolean behindAdapter;
     /** Every key that a request writes, with the time of the first such request. */
     private final NavigableMap<String, Long> firstWriteNanos = new TreeMap<>();
@@ -60,6 +64,8 @@ public final class ReplayScope {
     private final Map<Long, RecordedOperation> grants = new HashMap<>();
     /** For each key, its acknowledged writes that depend on nothing, in the order of their invocations. */
     private final Map<String, List<RecordedOperation>> overwrites = new HashMap<>();
+    /** For each key and value, the revision that the store has acknowledged; 0 if several requests write that value. */
+    private final Map<Written, Long> acknowledgedMods = new HashMap<>();
     private final Map<Long, Long> firstRevocationNanos = new HashMap<>();
     private final NavigableMap<String, Boolean> foreignKeys = new TreeMap<>();
     private final Set<Long> foreignLeases = new HashSet<>();
@@ -98,6 +104,7 @@ public final class ReplayScope {
         lastLossNanos = allowances.lastLossNanos();
         covered = operations;
         revisions = isExact() && history.hasRevisions();
+        keepsMods = !isExact() && history.hasRevisions() && allowances.onlyUndo();
         // Beside keys with revisions, the change of an object without one may or may not have made a revision.
         if (revisions && history.operations().stream().noneMatch(one -> one.family().isOfObjects() && one.revision() != 0)) {
             families.removeIf(OperationFamily::isOfObjects);
@@ -126,6 +133,9 @@ public final class ReplayScope {
         if (!isExact() && operation.outcome() == Outcome.ANSWERED && operation.mayTakeEffect() && part instanceof Put
                 && !operation.instruction().contains(Branch.class::isInstance)) {
             overwrites.computeIfAbsent(key, absent -> new ArrayList<>()).add(operation);
+        }
+        if (keepsMods && part instanceof Put put) {
+            acknowledgedMods.merge(new Written(key, put.value()), operation.revision(), (first, second) -> 0L);
         }
         // Without revisions, a store may keep its objects and locks in any form, and its sets and leases from watches.
         OperationFamily family = operation.family();
@@ -220,7 +230,9 @@ public final class ReplayScope {
         return new StoreContract(revisions, header.omitsFields(), header.skipsEvents(), othersCompact, behindAdapter,
                 key -> !unlistedKeys.contains(key) && !isForeign(key),
                 key -> !unlistedKeys.contains(key) && !unwatchedKeys.contains(key) && !isForeign(key),
-                key -> wasWrittenBy(new Cell.OfKey(key), lastLossNanos));
+                key -> wasWrittenBy(new Cell.OfKey(key), lastLossNanos),
+                held -> !keepsMods || unlistedKeys.contains(held.key()) ? 0
+                        : acknowledgedMods.getOrDefault(new Written(held.key(), held.value()), 0L));
     }
 
     /** Returns from when on writes that are not replayed can make revisions; null if none can. */

@@ -209,6 +209,7 @@ public final class Execution {
         Mismatch.Field wrong = contract.difference(shown, held);
         if (wrong == null || isWaived.test(new Cell.OfKey(key))) return;
         throw new Mismatch(new Cell.OfKey(key), wrong, () -> "it shows " + key + " as " + (shown == null ? "absent" : shown)
-                + ", but the key is " + (held == null ? "absent" : held));
+                + ", but the key is " + (held == null ? "absent" : wrong == Mismatch.Field.MOD && !contract.revisions()
+                        ? "of revision " + contract.mod(held) : held));
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.verifier.internal.store;
 
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param isListed whether a read of a prefix must be right about a key
  * @param isWatched whether a watch must be right about a key
  * @param isLosable whether a step may undo a change of a key, so that a watch may have seen another history of that key
+ * @param acknowledgedMod the revision at which a key got its value, where no step can have changed that; otherwise 0
  */
 public record StoreContract(boolean revisions, boolean omitsFields, boolean skipsEvents, boolean othersCompact,
-        boolean behindAdapter, Predicate<String> isListed, Predicate<String> isWatched, Predicate<String> isLosable) {
+        boolean behindAdapter, Predicate<String> isListed, Predicate<String> isWatched, Predicate<String> isLosable,
+        ToLongFunction<KeyEntry> acknowledgedMod) {
 
     /** Returns whether a response shows a key as the store holds it. Null stands for a key that is absent. */
     public boolean agrees(@Nullable KeyEntry shown, @Nullable KeyEntry held) {
@@ -29,12 +32,18 @@ public record StoreContract(boolean revisions, boolean omitsFields, boolean skip
         if (shown == null || held == null) return shown == null && held == null ? null : Mismatch.Field.PRESENCE;
         if (!shown.key().equals(held.key())) return Mismatch.Field.PRESENCE;
         if (!shown.value().equals(held.value())) return Mismatch.Field.VALUE;
-        if (!agrees(shown.mod(), held.mod())) return Mismatch.Field.MOD;
+        long mod = mod(held);
+        if (shown.mod() != 0 && mod != 0 && shown.mod() != mod) return Mismatch.Field.MOD;
         if (!agrees(shown.create(), held.create())) return Mismatch.Field.CREATE;
         if (!agrees(shown.version(), held.version())) return Mismatch.Field.VERSION;
         // A store that reports a key's create revision also reports that the key has no lease.
         boolean showsLease = shown.lease() != 0 || (shown.create() != 0 && !omitsFields);
         return showsLease && shown.lease() != held.lease() ? Mismatch.Field.LEASE : null;
+    }
+
+    /** Returns the revision of a key's last change; 0 if it is unknown. */
+    long mod(KeyEntry held) {
+        return revisions ? held.mod() : acknowledgedMod.applyAsLong(held);
     }
 
     /** Returns whether a response shows a revision or a version rightly, or not at all. */
