@@ -51,7 +51,7 @@ class ArrowsTest {
             Map.entry("clusters", "cluster attach store.program maelstrom.network etcd.internal.attach"),
             Map.entry("one run", "runner load segment liveness composer etcd.internal.run maelstrom.workload"
                     + " maelstrom.run maelstrom.cluster"),
-            Map.entry("many runs", "hunt draw sweep shrink suite policy baseline"),
+            Map.entry("many runs", "pool hunt draw sweep shrink suite policy baseline"),
             Map.entry("launch", "launch console doctor job BugHunt ScenarioRun"));
 
     /** The checker's rooms are its folders. The packages {@code logs} and {@code registry} have supported types. */

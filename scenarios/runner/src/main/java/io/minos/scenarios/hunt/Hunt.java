@@ -2,16 +2,22 @@ package io.minos.scenarios.hunt;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.cluster.internal.FreeProcessors;
 import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.pool.PooledRun;
+import io.minos.scenarios.pool.RunOutcome;
+import io.minos.scenarios.pool.RunOutcome.Cancellation;
+import io.minos.scenarios.pool.RunPool;
+import io.minos.scenarios.pool.RunSource;
 import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
@@ -28,15 +34,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
@@ -61,8 +65,8 @@ public final class Hunt implements AutoCloseable {
     private static final Duration WAITS_FROM = Duration.ofMillis(500);
     /** Elections and restarts are over by then, also on a busy machine. */
     private static final Duration STUCK_FROM = Duration.ofSeconds(15);
-    private static final long LOOK_MILLIS = 100;
-    private static final int LOOKS_PER_TURN = 10;
+    /** Choosing a seed takes time, so without news the hunt decides only at every fourth call of its pool. */
+    private static final int LOOKS_PER_TURN = 4;
 
     /**
      * How a hunt measures and bounds time.
@@ -77,34 +81,113 @@ public final class Hunt implements AutoCloseable {
     }
 
     /** A run that has begun and is not recorded yet. */
-    private static final class OpenRun {
+    private final class OpenRun implements PooledRun<Path> {
         private final long seed;
-        private final long startNanos;
+        private final Path file;
+        private final long startNanos = timing.nanos().getAsLong();
         private Optional<DrawnScenario> scenario = Optional.empty();
-        private Optional<DeadlineThread<?>> step = Optional.empty();
+        private @Nullable RuntimeException drawFailure;
         private boolean measures;
         private volatile boolean hasNodes = true;
         private volatile long stoppedNanos;
         /** Whether it still had its nodes when the time was up. */
         private volatile boolean late;
-        private volatile boolean cut;
-        private volatile @Nullable Throwable failure;
-        private volatile boolean ended;
 
-        OpenRun(long seed, long startNanos) {
+        OpenRun(long seed, Path file) {
             this.seed = seed;
-            this.startNanos = startNanos;
+            this.file = file;
+        }
+
+        @Override
+        public Path perform() throws IOException {
+            if (drawFailure != null) throw drawFailure;
+            runner.run(file, seed, this::nodesStopped);
+            return file;
+        }
+
+        private void nodesStopped() {
+            if (!hasNodes) return;
+            stoppedNanos = timing.nanos().getAsLong();
+            late = clock.isTimeUp();
+            hasNodes = false;
+            hasNews.set(true);
+            pool.wake();
+        }
+
+        @Override
+        public Optional<Duration> timeLimit() {
+            return scenario.map(drawn -> limitFor(drawn.scenario().expectedRunTime()));
+        }
+
+        @Override
+        public boolean isUnwanted() {
+            return hasNodes && clock.isOverrun() && !runner.hasHeld();
+        }
+
+        @Override
+        public void record(RunOutcome<Path> outcome) throws IOException {
+            open.remove(this);
+            noteEnd(outcome);
+            if (hasNodes) late = clock.isTimeUp();
+            if (!isStopped() || !outcome.isStuck()) recordRun(this, outcome);
+        }
+    }
+
+    /** A finding that is being shrunk beside the runs. */
+    private final class OpenShrinking implements PooledRun<ShrinkOutput> {
+        private final HuntFinding finding;
+        private final Duration budget;
+        private final Path run;
+        private final Path out;
+
+        OpenShrinking(HuntFinding finding, Duration budget) throws IOException {
+            this.finding = finding;
+            this.budget = budget;
+            run = directory.place(finding.firstRun().seed());
+            out = directory.beginShrinking(finding);
+        }
+
+        @Override
+        public ShrinkOutput perform() throws IOException, InterruptedException {
+            return runner.shrink(run, finding.symptom(), out, budget);
+        }
+
+        @Override
+        public Optional<Duration> timeLimit() {
+            return Optional.of(limitFor(budget));
+        }
+
+        @Override
+        public void record(RunOutcome<ShrinkOutput> outcome) throws IOException {
+            shrinking = null;
+            noteEnd(outcome);
+            if (isStopped()) {
+                FileTrees.delete(directory.place(finding));
+                return;
+            }
+            addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
+            ShrinkOutput output = outcome.value().isPresent() ? outcome.value().get() : failed(outcome);
+            directory.endShrinking(finding, ShrunkFinding.of(finding, sinceMark(), output, out));
+            tell(HuntText.ofShrinking(output), brief -> {
+                brief.gap().paragraph(HuntText.ofShrinking(output).getFirst());
+                output.files().forEach(brief::file);
+            });
+            status = HuntText.status(directory.state(), limits);
+        }
+
+        private ShrinkOutput failed(RunOutcome<?> outcome) throws IOException {
+            return new ShrinkOutput("It could not be shrunk: " + outcome.failure().orElseThrow().getMessage(),
+                    Map.of("failure", writeFailure(outcome, out)));
         }
     }
 
     private final HuntDirectory directory;
-    /** Gets a permit whenever an open run changes, or the hunt is stopped. */
-    private final Semaphore news = new Semaphore(0);
+    private final RunPool pool;
+    /** Is set whenever a run begins, stops its nodes or ends. */
+    private final AtomicBoolean hasNews = new AtomicBoolean(true);
     private final HuntRunner runner;
     private final Consumer<String> console;
     private final Timing timing;
-    /** Guards the directory and the fields below. {@link #perform} holds it except while it waits for a step. */
-    private final ReentrantLock lock = new ReentrantLock();
     private final Baseline baseline;
     private final ProcessorMeter processors = new ProcessorMeter();
     private volatile HuntLimits limits;
@@ -112,15 +195,15 @@ public final class Hunt implements AutoCloseable {
     private volatile boolean stopped;
     private volatile String status;
     private volatile String counts = "";
-    private String shrinkingActivity = "";
     private volatile String activity = "preparing";
     /** Takes the place of the console for runs and the closing lines; null if the output has every line. */
     private @Nullable Consumer<Consumer<Brief>> screen;
     private volatile List<String> findings = List.of();
-    private final HuntSteps steps;
     private final SeedOrder order;
     private final List<OpenRun> open = new ArrayList<>();
     private int failuresInARow;
+    /** Whether a run could not be stopped, and may still have its nodes. */
+    private boolean hasStuckRun;
     private volatile boolean foundNew;
     private @Nullable OpenShrinking shrinking;
     private long markNanos;
@@ -133,8 +216,7 @@ public final class Hunt implements AutoCloseable {
         this.limits = limits;
         this.console = console;
         this.timing = timing;
-        steps = new HuntSteps(new Timing(timing.nanos(),
-                expected -> timing.deadline().apply(expected).plus(runner.holdTime()), timing.grace()));
+        pool = new RunPool("hunt-run", timing.grace());
         HuntState hunt = directory.state();
         baseline = hunt.triage().baseline();
         order = new SeedOrder(hunt, runner, timing.nanos());
@@ -266,7 +348,7 @@ public final class Hunt implements AutoCloseable {
     private void describeActivity() {
         List<String> doing = new ArrayList<>();
         if (shrinking != null) {
-            doing.add(shrinkingActivity);
+            doing.add("shrinking for up to " + HuntText.time(shrinking.budget));
         }
         if (!open.isEmpty()) {
             doing.add(open.stream().map(run -> run.scenario.flatMap(DrawnScenario::profile).orElse("a scenario"))
@@ -316,7 +398,7 @@ public final class Hunt implements AutoCloseable {
 
     /** Returns the times of the runs that only wait. An only run that is overdue may hang without saying so. */
     private List<Duration> waits(Duration from) {
-        List<OpenRun> running = open.stream().filter(run -> run.hasNodes && !run.ended).toList();
+        List<OpenRun> running = open.stream().filter(run -> run.hasNodes).toList();
         return running.stream().map(run -> running.size() == 1 && isOverdue(run) ? STUCK_FROM : runner.waitingTime(run.seed))
                 .filter(waited -> waited.compareTo(from) >= 0).toList();
     }
@@ -328,8 +410,7 @@ public final class Hunt implements AutoCloseable {
 
     /** @param jobs says whether a cluster may start beside so many others */
     private HuntResult perform(IntPredicate jobs) throws IOException, InterruptedException {
-        lock.lock();
-        try (var grace = GracePeriod.open(news::release)) {
+        try (var grace = GracePeriod.open()) {
             directory.markRunning(!stopped);
             for (long seed : directory.unrecorded()) {
                 // The machine's speed may have changed, so only the profile is drawn again.
@@ -340,22 +421,18 @@ public final class Hunt implements AutoCloseable {
             UntestedFaults.onThisMachine(directory.state().subject().machineLacks()).forEach(console);
             status = HuntText.status(directory.state(), limits);
             directory.replaceEffort(directory.state().effort().plus(HuntEffort.outsideRuns(sinceMark())));
-            String why = hunt(jobs);
-            if (isStopped()) endSteps();
+            pool.drain(new Source(jobs));
             directory.markRunning(false);
-            return close(why);
+            return close(whyOver().orElse("The hunt has done its runs."));
         } catch (IOException | InterruptedException | RuntimeException e) {
             stopped = true;
             try {
-                endSteps(); // No cluster may outlive the hunt.
                 directory.markRunning(false);
             } catch (IOException | UncheckedIOException alsoFailed) {
                 e.addSuppressed(alsoFailed);
             }
             if (e instanceof InterruptedException || !directory.hasNewViolation()) throw e;
             return close("The hunt ended early, since Minos failed: " + e.getMessage() + ".");
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -368,54 +445,57 @@ public final class Hunt implements AutoCloseable {
         return stopped || GracePeriod.hasBegun();
     }
 
-    /** Interrupts the steps under way. A run judges what it has recorded, and counts if that shows a violation. */
-    private void endSteps() throws IOException, InterruptedException {
-        steps.stopAll();
-        while (open.stream().anyMatch(run -> !run.ended && run.step.filter(DeadlineThread::isDone).isPresent())) {
-            news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        }
-        if (shrinking != null) shrinking.discard();
-        shrinking = null;
-        recordEndedRuns();
-    }
+    /** Decides what begins next: the first run, a shrinking, or a drawn run. */
+    private final class Source implements RunSource {
+        private final IntPredicate jobs;
+        private final Set<Long> tried = new HashSet<>();
+        private int looks;
+        private int waiting;
 
-    /** Returns why the hunt ended. */
-    private String hunt(IntPredicate jobs) throws IOException, InterruptedException {
-        Set<Long> tried = new HashSet<>();
-        while (!isStopped()) {
-            recordEndedRuns();
-            recordShrinking();
-            Optional<String> over = whyOver();
+        Source(IntPredicate jobs) {
+            this.jobs = jobs;
+        }
+
+        @Override
+        public boolean isOver() {
+            return isStopped();
+        }
+
+        /** Processors may also become free without any news, and a run may begin to wait. */
+        @Override
+        public Optional<PooledRun<?>> next(int running) throws IOException {
             lookAtLoad();
-            if (runner.isMeasuring() && awaitsMeasurements(tried, over.isEmpty())) continue;
-            OptionalLong seed = nextSeed(tried);
-            Optional<Duration> budget = shrinkBudget();
-            if (budget.isPresent() && jobs.test(open.size())) {
-                shrink(directory.state().unshrunk().get(0), budget.get());
-            } else if (over.isEmpty() && seed.isPresent() && budget.isEmpty() && hasRoom(jobs)) {
-                if (whyOver().isPresent()) continue; // The run that made room may have used up the time since.
-                tried.add(seed.getAsLong());
-                begin(seed.getAsLong());
-            } else if (open.isEmpty() && shrinking == null) {
-                return over.orElse("The hunt has done its runs.");
-            } else {
-                describeActivity();
-                awaitNews();
+            if (!hasNews.getAndSet(false) && ++looks < LOOKS_PER_TURN && waits(WAITS_FROM).size() <= waiting) {
+                return Optional.empty();
             }
+            Optional<PooledRun<?>> next = choose();
+            if (next.isPresent()) hasNews.set(true);
+            if (next.isPresent() || running > 0) describeActivity();
+            looks = 0;
+            waiting = waits(WAITS_FROM).size();
+            return next;
         }
-        return whyOver().orElseThrow();
-    }
 
-    /** Begins the first run or waits for it. Returns false if it has ended, or will never begin. */
-    private boolean awaitsMeasurements(Set<Long> tried, boolean mayBegin) throws IOException, InterruptedException {
-        if (mayBegin && tried.add(PREPARATION_SEED)) {
-            begin(PREPARATION_SEED);
-            open.get(0).measures = true;
+        private Optional<PooledRun<?>> choose() throws IOException {
+            if (runner.isMeasuring() && whyOver().isEmpty() && tried.add(PREPARATION_SEED)) {
+                OpenRun first = begin(PREPARATION_SEED);
+                first.measures = true;
+                return Optional.of(first);
+            } else if (runner.isMeasuring() && open.stream().anyMatch(run -> run.measures)) {
+                return Optional.empty();
+            }
+            Optional<Duration> budget = shrinkBudget();
+            if (budget.isPresent()) {
+                return jobs.test(open.size()) ? Optional.of(shrink(budget.get())) : Optional.empty();
+            }
+            OptionalLong seed = nextSeed(tried);
+            // The run that has made room may have used up the time, so that is asked again.
+            if (whyOver().isPresent() || seed.isEmpty() || !hasRoom(jobs) || whyOver().isPresent()) {
+                return Optional.empty();
+            }
+            tried.add(seed.getAsLong());
+            return Optional.of(begin(seed.getAsLong()));
         }
-        if (open.stream().noneMatch(run -> run.measures)) return false;
-        describeActivity();
-        awaitNews();
-        return true;
     }
 
     /**
@@ -427,34 +507,17 @@ public final class Hunt implements AutoCloseable {
         return jobs.test(Math.max(clusters, open.size() / 2) + (shrinking == null ? 0 : 1));
     }
 
-    /** Processors may also become free without any news, and a run may begin to wait. */
-    private void awaitNews() throws InterruptedException {
-        int waiting = waits(WAITS_FROM).size();
-        for (int look = 0; look < LOOKS_PER_TURN && waits(WAITS_FROM).size() <= waiting; look++) {
-            boolean hasNews;
-            lock.unlock();
-            try {
-                hasNews = news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-            } finally {
-                lock.lock();
-            }
-            lookAtLoad();
-            if (hasNews) break;
-        }
-        news.drainPermits();
-    }
-
     private void lookAtLoad() {
         long millis = since(lookedNanos).toMillis();
         lookedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
         directory.addEffort(HuntEffort.ofLoad(
-                open.stream().anyMatch(run -> run.hasNodes && !run.ended && runner.isUnderLoad(run.seed)), millis));
+                open.stream().anyMatch(run -> run.hasNodes && runner.isUnderLoad(run.seed)), millis));
     }
 
     private Optional<String> whyOver() {
         if (isStopped()) {
             return Optional.of("The hunt was interrupted.");
-        } else if (steps.areStuck()) {
+        } else if (hasStuckRun) {
             return Optional.of("The hunt ended early, since a run that hung could not be stopped.");
         } else if (failuresInARow >= FAILURES_IN_A_ROW_MAX) {
             return Optional.of("The hunt ended early, since Minos failed in " + failuresInARow + " runs in a row.");
@@ -480,96 +543,72 @@ public final class Hunt implements AutoCloseable {
                 : seeds(hunt.firstSeed(), hunt.campaign().shard()).filter(seed -> !used.contains(seed)).findFirst();
     }
 
-    private void begin(long seed) throws IOException {
-        Path file = directory.begin(seed).resolve(HuntDirectory.SCENARIO);
-        var run = new OpenRun(seed, timing.nanos().getAsLong());
+    private OpenRun begin(long seed) throws IOException {
+        var run = new OpenRun(seed, directory.begin(seed).resolve(HuntDirectory.SCENARIO));
         open.add(run);
         order.began(seed);
         findings = directory.state().triage().fresh().stream().map(Triage.Item::id).toList();
         try {
-            DrawnScenario drawn = runner.draw(seed);
-            run.scenario = Optional.of(drawn);
-            directory.writeScenario(seed, drawn);
-            DeadlineThread<Path> step = steps.start("hunt-run", () -> {
-                runner.run(file, seed, () -> nodesStopped(run));
-                return file;
-            });
-            run.step = Optional.of(step);
-            Daemons.start("hunt-deadline", () -> supervise(run, step, drawn.scenario()));
+            run.scenario = Optional.of(runner.draw(seed));
+            directory.writeScenario(seed, run.scenario.get());
         } catch (RuntimeException e) {
-            run.failure = e;
-            run.ended = true;
+            run.drawFailure = e;
         }
+        return run;
     }
 
-    private void nodesStopped(OpenRun run) {
-        if (run.hasNodes) {
-            run.stoppedNanos = timing.nanos().getAsLong();
-            run.late = clock.isTimeUp();
-            run.hasNodes = false;
-            news.release();
-        }
+    private Duration limitFor(Duration expected) {
+        return timing.deadline().apply(expected).plus(runner.holdTime());
     }
 
-    /** Follows a run for as long as it has nodes, and interrupts it if it overruns the time limit. */
-    private void cutOffAtLimit(OpenRun run, DeadlineThread<?> step, Scenario scenario) throws InterruptedException {
-        Duration deadline = timing.deadline().apply(scenario.expectedRunTime());
-        while (!run.cut && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
-            if (run.hasNodes && clock.isOverrun() && !runner.hasHeld()) {
-                run.cut = true;
-                step.interrupt();
-            }
-        }
+    private void noteEnd(RunOutcome<?> outcome) {
+        hasNews.set(true);
+        hasStuckRun |= outcome.isStuck();
+        if (outcome.cancellation().endsPool()) stopped = true;
     }
 
-    private void supervise(OpenRun run, DeadlineThread<?> step, Scenario scenario) {
-        try {
-            cutOffAtLimit(run, step, scenario);
-            steps.await(step, scenario.expectedRunTime());
-        } catch (ExecutionException | InterruptedException e) {
-            // A run that is interrupted ends with an exception, unless it has a violation.
-            if (!step.isDone() || !(run.cut || isStopped())) run.failure = Objects.requireNonNullElse(e.getCause(), e);
-        } finally {
-            if (run.hasNodes) {
-                run.late = clock.isTimeUp();
-            }
-            run.ended = true;
-            news.release();
+    /** What a run wrote about its own failure stays, unless it only reacted to its time limit. */
+    private static Path writeFailure(RunOutcome<?> outcome, Path place) throws IOException {
+        Path file = place.resolve(CampaignDirectory.FAILURE);
+        if (outcome.cancellation() == Cancellation.HUNG || !Files.exists(file)) {
+            Reports.replace(file, Artifacts.trace(outcome.failure().orElseThrow()));
         }
+        return file;
     }
 
-    private void recordEndedRuns() throws IOException {
-        for (OpenRun run : open.stream().filter(each -> each.ended).toList()) {
-            open.remove(run);
-            measure(run);
-            Throwable failure = run.failure;
-            directory.concludeAbandoned(run.seed);
-            if (isStopped() && directory.judgement(run.seed)
-                    .filter(judged -> !CampaignDirectory.isToRepeat(judged, baseline)).isEmpty()) {
-                continue; // It stays missing, so that the hunt's files show no pass, and is done again.
-            } else if (run.measures && limits.runs() < Suite.RUNS_MAX && !hasFindingOrSuspicion(run.seed)) {
-                order.ended(run.seed, false); // It is none of the runs that were asked for.
-                directory.drop(run.seed, sinceMark());
-                continue;
-            } else if (failure != null) {
-                HuntSteps.writeFailure(failure, directory.place(run.seed));
-            } else if (run.late && directory.judgement(run.seed)
-                    .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()
-                            && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(run.cut)) {
-                order.ended(run.seed, false);
-                directory.drop(run.seed, sinceMark());
-                console.accept("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
-                continue;
-            }
-            HuntedRun recorded = directory.end(run.seed, run.scenario, sinceMark(), limits.keepHistories());
-            HuntState after = directory.state();
-            tell(recorded, since(run.startNanos));
-            status = HuntText.status(after, limits);
-            failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
-            boolean isNew = !HuntText.newFindings(recorded, after).isEmpty();
-            order.ended(run.seed, isNew);
-            foundNew |= isNew;
+    /** A run that is cancelled judges what it has recorded, and ends with an exception unless that is a violation. */
+    private void recordRun(OpenRun run, RunOutcome<?> outcome) throws IOException {
+        measure(run);
+        boolean isCut = outcome.cancellation() == Cancellation.UNWANTED;
+        directory.concludeAbandoned(run.seed);
+        if (isStopped() && directory.judgement(run.seed)
+                .filter(judged -> !CampaignDirectory.isToRepeat(judged, baseline)).isEmpty()) {
+            return; // It stays missing, so that the hunt's files show no pass, and is done again.
+        } else if (run.measures && limits.runs() < Suite.RUNS_MAX && !hasFindingOrSuspicion(run.seed)) {
+            drop(run); // It is none of the runs that were asked for.
+            return;
+        } else if (outcome.failure().isPresent() && !isCut && !isStopped()) {
+            writeFailure(outcome, directory.place(run.seed));
+        } else if (run.late && directory.judgement(run.seed)
+                .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()
+                        && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(isCut)) {
+            drop(run);
+            console.accept("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
+            return;
         }
+        HuntedRun recorded = directory.end(run.seed, run.scenario, sinceMark(), limits.keepHistories());
+        HuntState after = directory.state();
+        tell(recorded, since(run.startNanos));
+        status = HuntText.status(after, limits);
+        failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
+        boolean isNew = !HuntText.newFindings(recorded, after).isEmpty();
+        order.ended(run.seed, isNew);
+        foundNew |= isNew;
+    }
+
+    private void drop(OpenRun run) throws IOException {
+        order.ended(run.seed, false);
+        directory.drop(run.seed, sinceMark());
     }
 
     private void measure(OpenRun run) {
@@ -584,28 +623,14 @@ public final class Hunt implements AutoCloseable {
     /** Returns the time for the next finding; empty if none is to be shrunk now. */
     private Optional<Duration> shrinkBudget() {
         HuntState hunt = directory.state();
-        return limits.shrinkBudget(hunt).filter(budget -> shrinking == null && !steps.areStuck() && !hunt.unshrunk().isEmpty());
+        return limits.shrinkBudget(hunt).filter(budget -> shrinking == null && !hasStuckRun && !hunt.unshrunk().isEmpty());
     }
 
-    private void shrink(HuntFinding finding, Duration budget) throws IOException {
+    private OpenShrinking shrink(Duration budget) throws IOException {
+        HuntFinding finding = directory.state().unshrunk().getFirst();
         tell(List.of(HuntText.shrinking(finding, budget)), brief -> { });
-        shrinkingActivity = "shrinking for up to " + HuntText.time(budget);
-        shrinking = new OpenShrinking(finding, directory);
-        shrinking.start(runner, steps, budget, news::release);
-    }
-
-    private void recordShrinking() throws IOException, InterruptedException {
-        OpenShrinking ended = shrinking;
-        if (ended == null || !ended.isDone()) return;
-        shrinking = null;
-        addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
-        List<String> lines = ended.record(sinceMark());
-        tell(lines, brief -> {
-            brief.gap().paragraph(lines.get(0));
-            lines.stream().skip(1).map(line -> line.strip().split(" ", 2))
-                    .forEach(file -> brief.file(file[0], Path.of(file[1])));
-        });
-        status = HuntText.status(directory.state(), limits);
+        shrinking = new OpenShrinking(finding, budget);
+        return shrinking;
     }
 
     private Duration since(long nanos) {
@@ -623,7 +648,7 @@ public final class Hunt implements AutoCloseable {
     /** Asks the hunt to end as it does after a signal. Any thread may call it. */
     public void stop() {
         stopped = true;
-        news.release();
+        pool.wake();
     }
 
     @Override

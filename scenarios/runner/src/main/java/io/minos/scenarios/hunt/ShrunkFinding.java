@@ -1,5 +1,11 @@
 package io.minos.scenarios.hunt;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
+import io.minos.scenarios.shrink.ShrinkResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,5 +26,15 @@ record ShrunkFinding(long seed, long millis, String outcome, Map<String, String>
     ShrunkFinding {
         needs = needs == null ? List.of() : List.copyOf(needs);
         files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    }
+
+    /** @param out the finding's directory */
+    static ShrunkFinding of(HuntFinding finding, Duration took, ShrinkOutput output, Path out) {
+        Map<String, String> files = new LinkedHashMap<>();
+        output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
+        Path measured = out.resolve(ShrinkResult.FILE);
+        List<String> needs = !Files.exists(measured) ? List.of() : HuntJson.read(measured, JsonNode.class)
+                .path("neededFamilies").valueStream().map(JsonNode::asText).toList();
+        return new ShrunkFinding(finding.firstRun().seed(), took.toMillis(), output.outcome(), files, needs);
     }
 }

@@ -11,11 +11,14 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.pool.RunPool;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +42,8 @@ import java.util.function.Supplier;
  */
 public final class Shrinking {
     private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(10);
+    /** A cancelled run only has to kill its nodes, and judge its history. */
+    private static final Duration GRACE = Duration.ofMinutes(1);
 
     private final FailingRun original;
     private Duration budget = DEFAULT_BUDGET;
@@ -182,8 +187,17 @@ public final class Shrinking {
     public ShrinkResult into(Path directory, ScenarioRunner runner) {
         long startNanos = nanos.getAsLong() - readingNanos;
         try (var runs = new ShrinkDirectory(directory, original, budget, nanos, startNanos, progress)) {
-            new ShrinkLoop(original, runs, runner, nanos).perform(hasRoom);
+            var source = new ShrinkSource(original, runs, runner, nanos, hasRoom);
+            source.save();
+            try {
+                new RunPool("shrink", GRACE).drain(source);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            source.save();
             return runs.finish();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

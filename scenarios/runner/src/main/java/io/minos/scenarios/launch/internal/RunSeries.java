@@ -8,7 +8,6 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
@@ -22,10 +21,14 @@ import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.pool.PooledRun;
+import io.minos.scenarios.pool.RunOutcome;
+import io.minos.scenarios.pool.RunPool;
 import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.suite.Suite;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -43,12 +46,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -112,9 +112,42 @@ public final class RunSeries {
     private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks, int position,
             String reason) {}
 
-    /** A run on a thread of its own. Its output is printed when it ends, so that it is not mixed with another's. */
-    private record Open(int position, Path directory, StringWriter output, CompletableFuture<Judgement> judgement) {}
+    /** A run beside others prints its output when it ends, so that it is not mixed with another's. */
+    private final class Open implements PooledRun<Judgement> {
+        private final int position;
+        private final Part run;
+        private final Path directory;
+        private final boolean isAlone;
+        private final StringWriter output = new StringWriter();
+        private final PrintWriter out;
 
+        Open(int position, Path directory, boolean isAlone) {
+            this.position = position;
+            this.directory = directory;
+            this.isAlone = isAlone;
+            run = runs.get(position);
+            // A brief screen shows only the end of a run in any case.
+            out = isAlone || Screen.brief(terminal).isPresent() ? terminal : new PrintWriter(output);
+        }
+
+        @Override
+        public Judgement perform() {
+            return run.perform(directory, out);
+        }
+
+        @Override
+        public void record(RunOutcome<Judgement> outcome) throws IOException {
+            if (!isAlone) {
+                Screen.detail(terminal, "");
+                Screen.detail(terminal, "run " + (position + 1) + " of " + runs.size() + " has ended: " + run.name());
+                output.toString().lines().forEach(terminal::println);
+            }
+            end(run, directory, position, outcome).ifPresent(ended::add);
+        }
+    }
+
+    /** A cancelled run may still have to heal an existing cluster. */
+    private static final Duration GRACE = Duration.ofMinutes(2);
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
 
@@ -124,7 +157,9 @@ public final class RunSeries {
     private Predicate<Ended> endsSeries = run -> false;
     private int jobs = 1;
     private Predicate<Part> runsAlone = run -> true;
-    private final List<Open> open = new ArrayList<>();
+    /** The position of the next run. */
+    private int upcoming;
+    private boolean isLastAlone;
     private String endedBy = "";
     /** How many runs were not begun because of how an earlier one ended. */
     private int skipped;
@@ -208,34 +243,44 @@ public final class RunSeries {
 
     /** Performs those that fit into the budget. */
     public RunSeries perform() {
-        try (var grace = GracePeriod.open(); var progress = ProgressLine.of("", terminal)) {
-            for (int i = 0; i < runs.size(); i++) {
-                Part run = runs.get(i);
-                boolean isAlone = jobs == 1 || runsAlone.test(run);
-                awaitOpenRuns(isAlone ? 0 : jobs - 1);
-                if (GracePeriod.hasBegun()) break;
-                if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
-                    skipped++;
-                } else if (!fits(run)) {
-                    late++;
-                } else {
-                    announce(i, progress);
-                    Path directory = placeFor(run);
-                    if (directory == null) break;
-                    // A job that is killed must leave neither an earlier command's pass nor no verdict at all.
-                    summarize(warning -> { });
-                    if (isAlone) {
-                        end(run, directory, i, () -> run.perform(directory, terminal)).ifPresent(ended::add);
-                    } else {
-                        begin(run, directory, i);
-                    }
-                }
-            }
-            awaitOpenRuns(0);
-        } finally { // No cluster may outlive the series.
-            open.forEach(run -> run.judgement().exceptionally(failure -> null).join());
+        try (var progress = ProgressLine.of("", terminal)) {
+            new RunPool("run", GRACE).drain(running -> next(running, progress));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
         return this;
+    }
+
+    private Optional<PooledRun<?>> next(int running, ProgressLine progress) {
+        while (upcoming < runs.size()) {
+            Part run = runs.get(upcoming);
+            boolean isAlone = jobs == 1 || runsAlone.test(run);
+            if (running >= (isAlone || isLastAlone ? 1 : jobs)) break;
+            int position = upcoming++;
+            if (!ended.isEmpty() && endsSeries.test(ended.getLast())) {
+                skipped++;
+            } else if (!fits(run)) {
+                late++;
+            } else {
+                announce(position, progress);
+                return begin(position, isAlone);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<PooledRun<?>> begin(int position, boolean isAlone) {
+        Path directory = placeFor(runs.get(position));
+        if (directory == null) {
+            upcoming = runs.size();
+            return Optional.empty();
+        }
+        // A job that is killed must leave neither an earlier command's pass nor no verdict at all.
+        summarize(warning -> { });
+        isLastAlone = isAlone;
+        return Optional.of(new Open(position, directory, isAlone));
     }
 
     /** Returns null if the disk takes no further run, which must not hide a violation of an earlier one. */
@@ -246,37 +291,6 @@ public final class RunSeries {
             if (exitCode() != Verdict.INVALID.exitCode()) throw unwritable;
             terminal.println("minos: " + FailureLog.complaint(unwritable));
             return null;
-        }
-    }
-
-    /** A brief screen shows only the end of a run in any case. */
-    private void begin(Part run, Path directory, int position) {
-        var output = new StringWriter();
-        PrintWriter out = Screen.brief(terminal).isPresent() ? terminal : new PrintWriter(output);
-        open.add(new Open(position, directory, output,
-                CompletableFuture.supplyAsync(() -> run.perform(directory, out), task -> Daemons.start("run", task))));
-    }
-
-    /** Returns when at most so many are left. */
-    private void awaitOpenRuns(int left) {
-        while (open.size() > left) {
-            CompletableFuture.anyOf(open.stream().map(Open::judgement).toArray(CompletableFuture<?>[]::new))
-                    .exceptionally(failure -> null).join();
-            Open done = open.stream().filter(run -> run.judgement().isDone()).findFirst().orElseThrow();
-            open.remove(done);
-            Part run = runs.get(done.position());
-            Screen.detail(terminal, "");
-            Screen.detail(terminal, "run " + (done.position() + 1) + " of " + runs.size() + " has ended: " + run.name());
-            done.output().toString().lines().forEach(terminal::println);
-            end(run, done.directory(), done.position(), () -> judgement(done)).ifPresent(ended::add);
-        }
-    }
-
-    private static Judgement judgement(Open run) {
-        try {
-            return run.judgement().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 
@@ -305,11 +319,12 @@ public final class RunSeries {
         return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
     }
 
-    /** Returns nothing for a run that a signal has ended without a violation. */
-    private Optional<Ended> end(Part run, Path directory, int position, Supplier<Judgement> outcome) {
+    /** Returns nothing for a run that a signal or the end of the series has cut off without a violation. */
+    private Optional<Ended> end(Part run, Path directory, int position, RunOutcome<Judgement> outcome)
+            throws IOException {
         foreseen = foreseen.plus(run.length());
         try {
-            Judgement judgement = outcome.get();
+            Judgement judgement = outcome.orThrow();
             boolean attached = judgement.run().containsKey("attached");
             if ((attached && !judgement.harnessFailures().isEmpty()) || mayHaveLeftCommand(judgement, directory)) {
                 endAfterFault(attached);
@@ -322,7 +337,7 @@ public final class RunSeries {
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
-            if (GracePeriod.hasBegun()) return Optional.empty();
+            if (GracePeriod.hasBegun() || outcome.cancellation().endsPool()) return Optional.empty();
             Screen.brief(terminal).ifPresent(screen -> screen.show(brief -> brief.outcome("FAILED", run.name())));
             terminal.println("minos: " + FailureLog.complaint(e));
             if (run instanceof AttachedRun attached && !attached.plan().scenario().faults().isEmpty()) {

@@ -25,6 +25,7 @@ import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.pool.RunPool;
 import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
@@ -58,6 +59,8 @@ public final class RecoverySweep {
             + " own. Another seed or other workloads may avoid it.";
     /** Has a directory for each further cluster, until the sweep ends. */
     private static final String JOBS = "jobs";
+    /** A cancelled job only has to kill its nodes, and put their logs back. */
+    private static final Duration GRACE = Duration.ofMinutes(1);
 
     /**
      * @param time no state is begun after it; the recording does not count
@@ -265,10 +268,10 @@ public final class RecoverySweep {
                 || (limits.failFast() && soFar.hasNewFinding(isKnown))
                 || (isAimed && soFar.outcome() == Verdict.INVALID), isTimeUp);
         ledger.say("The recorded run has " + Quantity.of(order.points().count(), "crash point") + ".");
-        try (var jobs = new FurtherJobs(allowsBeside, recordingTime, ledger, number -> sweepBeside(number, ledger))) {
-            new SweepJob(trial, recording, order, baseline, ledger).perform();
-            jobs.await();
-        }
+        new RunPool("sweep-job", GRACE).drain(new SweepSource(allowsBeside, recordingTime, ledger, number -> {
+            if (number == 1) new SweepJob(trial, recording, order, baseline, ledger).perform();
+            else sweepBeside(number, ledger);
+        }));
         FileTrees.delete(directory.resolve(JOBS));
         Optional<BuildObserver> build = trial.cluster().capability(BuildObserver.class);
         if (build.isPresent()) {
