@@ -1,7 +1,7 @@
 package io.minos.nemesis.disk;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +35,7 @@ public final class Devices {
     /** What this machine lacks for them, and what to do; empty: nothing. */
     public static Optional<String> missing() {
         try {
-            return Commands.run(List.of("sh", "-c", MISSING)).lines().findFirst();
+            return Exec.of("sh", "-c", MISSING).output().lines().findFirst();
         } catch (IOException e) {
             return Optional.of(e.getMessage());
         }
@@ -59,6 +59,6 @@ public final class Devices {
     private void run(String script, Collection<String> nodes) throws IOException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", script, "minos-device"));
         nodes.forEach(node -> command.add(disks.disk(node).toString()));
-        Commands.run(disks.wrap(command));
+        Exec.of(disks.wrap(command)).output();
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -55,12 +56,7 @@ final class FullDiskTrial {
         }, "full-disk-trial");
         writer.setUncaughtExceptionHandler((thread, error) -> log.debug("a write to a full disk failed: {}", error.toString()));
         writer.start();
-        try {
-            writer.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        Waits.run(() -> writer.join());
         for (int page = 0; page < PAGES; page++) {
             ByteBuffer first = ByteBuffer.allocate(1);
             if (file.read(first, (long) page * PAGE_BYTES) < 1 || first.get(0) != WRITTEN) {

@@ -1,5 +1,6 @@
 package io.minos.nemesis.disk;
 
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -113,8 +115,8 @@ public final class IoTracer implements AutoCloseable {
     /** Waits until the trace shows this or the tracer has ended, also in a thread that was interrupted. */
     private void await(Predicate<IoTrace> shown) {
         boolean interrupted = false;
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-        while (tracer.isAlive() && !shown.test(trace()) && System.nanoTime() - endNanos < 0) {
+        Deadline deadline = Deadline.after(Duration.ofSeconds(SECONDS_MAX));
+        while (tracer.isAlive() && !shown.test(trace()) && !deadline.hasPassed()) {
             try {
                 tracer.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.ProcFs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ final class Leftovers {
         for (Path point : points()) {
             try {
                 // Lazily, because a node of the killed run may still hold files open.
-                Commands.run(List.of("umount", "-l", point.toString()));
+                Exec.of("umount", "-l", point.toString()).output();
                 log.info("unmounted {}, which a killed run left behind", point);
             } catch (IOException e) {
                 log.warn("{} of a killed run stays mounted: {}", point, e.getMessage());

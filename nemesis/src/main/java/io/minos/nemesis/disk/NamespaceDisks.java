@@ -2,19 +2,19 @@ package io.minos.nemesis.disk;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.process.Exec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * A tmpfs for each node in a mount namespace of our own, or a device that lies in one. A process of ours holds the namespace, so that a node's data outlives the
@@ -94,16 +94,7 @@ record NamespaceDisks(Kind kind, Path directory, List<String> nodes, long bytesE
             BufferedReader reader = new BufferedReader(process.inputReader(StandardCharsets.UTF_8));
             return reader.lines().findFirst().orElse("");
         }, task -> Daemons.start("disks", task));
-        try {
-            return line.get(SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new IOException("unshare does not answer", e);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return Waits.result(line, Duration.ofSeconds(SECONDS_MAX), "unshare");
     }
 
     @Override
@@ -135,7 +126,7 @@ record NamespaceDisks(Kind kind, Path directory, List<String> nodes, long bytesE
     public boolean resize(String node, long bytes) throws IOException {
         if (kind == Kind.DEVICES) return false;
         // The kernel lists the owner as the outer user, which a user namespace could not give back to it.
-        Commands.run(wrap(List.of("mount", "--options-mode", "ignore", "-o", "remount,size=" + bytes, disk(node).toString())));
+        Exec.of(wrap(List.of("mount", "--options-mode", "ignore", "-o", "remount,size=" + bytes, disk(node).toString()))).output();
         return true;
     }
 

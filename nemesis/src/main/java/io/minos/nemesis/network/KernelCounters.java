@@ -1,6 +1,6 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +25,7 @@ final class KernelCounters {
     static Map<NodeSockets.Ends, Long> bytesReceived() {
         Map<NodeSockets.Ends, Long> received = new HashMap<>();
         try {
-            Matcher socket = SOCKET.matcher(Commands.run(List.of("ss", "-tinH")));
+            Matcher socket = SOCKET.matcher(Exec.of("ss", "-tinH").output());
             while (socket.find()) {
                 Matcher bytes = RECEIVED.matcher(socket.group(5)); // ss leaves out a count of 0
                 var ends = new NodeSockets.Ends(address(socket, 1), address(socket, 3));

@@ -1,7 +1,7 @@
 package io.minos.nemesis.network;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class NamespacePrivileges {
         return missingTool("unshare:util-linux", "nsenter:util-linux", "ip:iproute2", "nft:nftables").or(() -> {
             try {
                 if (!areHeld()) {
-                    Commands.run(granting(List.of("true")));
+                    Exec.of(granting(List.of("true"))).output();
                 }
                 return Optional.empty();
             } catch (IOException e) {

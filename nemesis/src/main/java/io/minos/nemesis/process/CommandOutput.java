@@ -18,18 +18,26 @@ final class CommandOutput implements Closeable {
     private static final int MESSAGE_CHARACTERS_MAX = 600;
 
     private final Process process;
+    private final int bytesMax;
     private final InputStream stdout;
     private final InputStream stderr;
     private final ByteArrayOutputStream stdoutSoFar = new ByteArrayOutputStream();
     private final ByteArrayOutputStream stderrSoFar = new ByteArrayOutputStream();
     private boolean closed;
 
-    /** Starts the process. */
-    CommandOutput(ProcessBuilder builder) throws IOException {
+    /** Starts the process of a builder whose streams have been redirected. */
+    interface Start {
+        Process start() throws IOException;
+    }
+
+    /** @param bytesMax how much of each stream is read */
+    CommandOutput(ProcessBuilder builder, Start start, int bytesMax) throws IOException {
+        this.bytesMax = bytesMax;
         Path out = Files.createTempFile("minos-command", ".out");
         Path err = Files.createTempFile("minos-command", ".err");
         try {
-            process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+            builder.redirectOutput(out.toFile()).redirectError(err.toFile());
+            process = start.start();
             stdout = new FileInputStream(out.toFile()); // An interrupt would close a channel.
             stderr = new FileInputStream(err.toFile());
         } finally {
@@ -47,9 +55,13 @@ final class CommandOutput implements Closeable {
         return read(stdout, stdoutSoFar);
     }
 
-    /** Returns the given part of stdout, and stderr, on one line for a message. */
-    String explain(String printed) {
-        String line = (printed + "\n" + read(stderr, stderrSoFar)).strip().replaceAll("\\s*\\R\\s*", "; ");
+    String stderr() {
+        return read(stderr, stderrSoFar);
+    }
+
+    /** Returns the end of both texts on one line, for a message. */
+    static String lastWords(String printed, String errors) {
+        String line = (printed + "\n" + errors).strip().replaceAll("\\s*\\R\\s*", "; ");
         int excess = line.length() - MESSAGE_CHARACTERS_MAX;
         return excess > 0 ? "…" + line.substring(excess) : line;
     }
@@ -57,7 +69,7 @@ final class CommandOutput implements Closeable {
     private synchronized String read(InputStream file, ByteArrayOutputStream soFar) {
         try {
             if (!closed) {
-                file.transferTo(soFar);
+                soFar.write(file.readNBytes(bytesMax - soFar.size()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

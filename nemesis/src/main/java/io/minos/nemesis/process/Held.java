@@ -1,6 +1,8 @@
 package io.minos.nemesis.process;
 
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -54,8 +56,8 @@ public final class Held {
             throws IOException {
         String script = Heartbeat.listener(host.heartbeatTimeout(), renew) + BEFORE + make + Framed.END
                 + AFTER.replace("TAKE_AWAY_COMMAND", takeAway);
-        Held held = new Held(new CommandOutput(new ProcessBuilder(host.script(script, arguments))),
-                host.heartbeatTimeout());
+        var builder = new ProcessBuilder(host.script(script, arguments));
+        Held held = new Held(new CommandOutput(builder, builder::start, Integer.MAX_VALUE), host.heartbeatTimeout());
         Heartbeat.tell(held.script, "hold");
         Heartbeat.send(held.script, host.heartbeatTimeout());
         try {
@@ -68,20 +70,15 @@ public final class Held {
     }
 
     private void awaitMade() throws IOException {
-        long endNanos = System.nanoTime() + WITHIN.toNanos();
+        Deadline deadline = Deadline.after(WITHIN);
         boolean ended = false;
         while (Framed.in(output.stdout()).status().isEmpty()) {
-            if (ended || System.nanoTime() - endNanos > 0) {
-                String reason = output.explain(Framed.in(output.stdout()).text());
+            if (ended || deadline.hasPassed()) {
+                String reason = CommandOutput.lastWords(Framed.in(output.stdout()).text(), output.stderr());
                 throw new IOException(ended ? reason.isEmpty() ? "it ended and printed nothing" : reason
                         : "no answer within " + WITHIN.toSeconds() + " s" + (reason.isEmpty() ? "" : ": " + reason));
             }
-            try {
-                ended = script.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
-            }
+            ended = Waits.get(() -> script.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS));
         }
     }
 
@@ -149,6 +146,6 @@ public final class Held {
             return Optional.of("may have ended early, because the connection to the host was lost");
         }
         return isRemoved() ? Optional.empty()
-                : Optional.of("may have ended early, because its removal failed: " + output.explain(""));
+                : Optional.of("may have ended early, because its removal failed: " + CommandOutput.lastWords("", output.stderr()));
     }
 }

@@ -50,10 +50,10 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of("printf", "%s.", "minos  words"));
         try {
-            CommandOutput probe = Commands.complete(command, "a command", WITHIN);
-            boolean isSplit = probe.stdout().contains("minos.words.");
-            if (!isSplit && !probe.stdout().contains("minos  words.")) {
-                throw notRun(probe, probe.stdout());
+            Exec.Result probe = command(command).complete();
+            boolean isSplit = probe.text().contains("minos.words.");
+            if (!isSplit && !probe.text().contains("minos  words.")) {
+                throw notRun(probe, probe.text());
             }
             Host host = new Host(prefix, isSplit, Heartbeat.TIMEOUT);
             host.run("true");
@@ -103,16 +103,20 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
 
     /** The same for one that may take longer. */
     public String run(Duration within, String script, String... arguments) throws IOException {
-        return textOf(Commands.complete(script(Framed.around(script), arguments), "a command", within));
+        return textOf(command(script(Framed.around(script), arguments)).within(within).complete());
     }
 
     /** The same for a script that reads a secret of at most 4 KiB from stdin, where no other user can see it. */
     public String runWithInput(String input, String script, String... arguments) throws IOException {
-        return textOf(Commands.complete(script(Framed.around(script), arguments), input, "a command", WITHIN));
+        return textOf(command(script(Framed.around(script), arguments)).reading(input).complete());
     }
 
-    private static String textOf(CommandOutput output) throws IOException {
-        Framed framed = Framed.in(output.stdout());
+    private static Exec command(List<String> words) {
+        return Exec.of(words).named("a command").within(WITHIN);
+    }
+
+    private static String textOf(Exec.Result output) throws IOException {
+        Framed framed = Framed.in(output.text());
         int status = framed.status().orElseThrow(() -> notRun(output, framed.text()));
         if (status != 0) {
             throw new IOException(failure(status, output, framed.text()));
@@ -120,13 +124,13 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
         return framed.text();
     }
 
-    private static IOException notRun(CommandOutput output, String printed) {
+    private static IOException notRun(Exec.Result output, String printed) {
         return new IOException("a command did not run to its end; the prefix gave "
-                + failure(output.process().exitValue(), output, printed));
+                + failure(output.status().orElseThrow(), output, printed));
     }
 
-    private static String failure(int status, CommandOutput output, String printed) {
-        String reason = output.explain(printed);
+    private static String failure(int status, Exec.Result output, String printed) {
+        String reason = CommandOutput.lastWords(printed, output.errors());
         return "exit status " + status + (reason.isEmpty() ? "" : ": " + reason);
     }
 

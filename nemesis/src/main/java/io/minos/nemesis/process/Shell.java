@@ -2,13 +2,13 @@ package io.minos.nemesis.process;
 
 import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Command lines of the user's, for the shell of this machine or of a host. */
@@ -77,14 +77,11 @@ public final class Shell {
     private static boolean endedWithin(Process shell, Duration within) throws IOException {
         boolean ended = false;
         try {
-            ended = shell.waitFor(within.toMillis(), TimeUnit.MILLISECONDS);
+            ended = Waits.get(() -> shell.waitFor(within));
             return ended;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while a command was running", e);
         } finally {
             if (!ended) {
-                Commands.kill(shell);
+                Exec.kill(shell);
             }
         }
     }

@@ -62,7 +62,7 @@ public enum Signal {
         String all = pids.stream().map(String::valueOf).collect(Collectors.joining(" "));
         // The shell repeats the signal if a process did not get it, and a second TERM may mean more than the first.
         if (this == TERM || SystemCalls.call("kill " + name() + " " + all) != pids.size()) {
-            Commands.run(List.of("sh", "-c", script, "sh", name(), all));
+            Exec.of("sh", "-c", script, "sh", name(), all).output();
         }
     }
 }

@@ -2,13 +2,12 @@ package io.minos.nemesis.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,8 +33,8 @@ final class LyingCodeTest {
                 .collect(Collectors.joining("\n", isIntel ? ".intel_syntax noprefix\n" : "", "\n"));
         Path file = Files.writeString(directory.resolve("code.s"),
                 source + "since: .quad 0\ngained: .quad 0\nby: .quad 0\n");
-        Commands.run(List.of(tools + "as", file.toString(), "-o", file + ".o"));
-        Commands.run(List.of(tools + "objcopy", "-O", "binary", "-j", ".text", file + ".o", file + ".bin"));
+        Exec.of(tools + "as", file.toString(), "-o", file + ".o").output();
+        Exec.of(tools + "objcopy", "-O", "binary", "-j", ".text", file + ".o", file + ".bin").output();
 
         assertThat(Files.readAllBytes(Path.of(file + ".bin"))).isEqualTo(code.telling(new Lie(Duration.ZERO, 0, 0)));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
@@ -116,7 +116,7 @@ final class NodeDisksTest {
             assertThat(new String(node.getInputStream().readAllBytes())).isEqualToIgnoringNewLines(Long.toString(node.pid()));
             assertThat(disks.dataDirFromHere("n1").resolve("file")).hasContent("kept");
             assertThat(disks.dataDir("n1").resolve("file")).as("outside the namespace").doesNotExist();
-            assertThat(Commands.run(disks.wrap(List.of("pwd")))).isEqualTo(Path.of("").toAbsolutePath().toString());
+            assertThat(Exec.of(disks.wrap(List.of("pwd"))).output()).isEqualTo(Path.of("").toAbsolutePath().toString());
         }
     }
 
@@ -133,12 +133,12 @@ final class NodeDisksTest {
             NodeDisks.open(directory.resolve("next"), NODES, BYTES).close();
             assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain("minos-disk-" + deadPid + "-1").contains(living.toString());
         } finally {
-            Commands.run(List.of("umount", living.toString()));
+            Exec.of("umount", living.toString()).output();
         }
     }
 
     private static void mount(String source, Path point) throws IOException {
-        Commands.run(List.of("mount", "-t", "tmpfs", "-o", "size=64k", source, point.toString()));
+        Exec.of("mount", "-t", "tmpfs", "-o", "size=64k", source, point.toString()).output();
     }
 
     @ParameterizedTest
@@ -201,7 +201,7 @@ final class NodeDisksTest {
 
     @Test
     void a_failing_command_says_its_last_words() {
-        assertThatThrownBy(() -> Commands.run(new ArrayList<>(List.of("sh", "-c", "echo no such thing; exit 3"))))
+        assertThatThrownBy(() -> Exec.of(new ArrayList<>(List.of("sh", "-c", "echo no such thing; exit 3"))).output())
                 .isInstanceOf(IOException.class).hasMessageEndingWith("failed with status 3: no such thing");
     }
 }

@@ -86,7 +86,7 @@ class HostTest {
 
     @Test
     void a_command_of_this_machine_returns_its_stdout_alone() throws IOException {
-        assertThat(Commands.run(List.of("sh", "-c", "echo warning >&2; echo answer"))).isEqualTo("answer");
+        assertThat(Exec.of("sh", "-c", "echo warning >&2; echo answer").output()).isEqualTo("answer");
     }
 
     @Test

@@ -24,12 +24,12 @@ import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.cluster.PlainCluster;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Stores;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -207,7 +207,7 @@ class AttachTest {
     @ParameterizedTest
     @CsvSource({"etcd_watch_start.py", "etcd_watch_prev_kv.py"})
     void a_script_for_a_rare_bug_says_when_its_sample_is_too_small(String script) throws Exception {
-        Question.Ended ended = Question.run(List.of("/usr/bin/python3", "-B", Manual.ROOT.resolve("docs/findings").resolve(script).toString(),
+        Exec.Result ended = Exec.ask(List.of("/usr/bin/python3", "-B", Manual.ROOT.resolve("docs/findings").resolve(script).toString(),
                 cluster.endpoints().get(0).replace("http://", ""), "0"), Duration.ofMinutes(1));
 
         assertThat(ended.status()).as(ended.text()).hasValue(2);

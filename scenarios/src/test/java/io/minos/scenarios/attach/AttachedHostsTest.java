@@ -8,11 +8,11 @@ import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
 import io.minos.client.Outcome;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.Namespaces;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
-import io.minos.scenarios.process.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,7 +58,7 @@ class AttachedHostsTest {
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
             while (!IntStream.range(0, 3).allMatch(i -> new EtcdClient(http, url(i), Duration.ofSeconds(2)).put("ready", "") instanceof Outcome.Ok)) {
                 assertThat(deadline - System.nanoTime()).as("time left for the members to serve").isPositive();
-                Pause.brief();
+                Waits.sleepBriefly();
             }
         }
     }

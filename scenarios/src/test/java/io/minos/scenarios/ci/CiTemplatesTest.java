@@ -4,12 +4,12 @@ import static io.minos.scenarios.ci.ScratchJob.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.nemesis.process.Exec;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class CiTemplatesTest {
         job = new ScratchJob(directory);
     }
 
-    private Question.Ended action(String args) throws IOException {
+    private Exec.Result action(String args) throws IOException {
         return job.action(Map.of("args", args));
     }
 
@@ -80,7 +80,7 @@ class CiTemplatesTest {
     void the_gitlab_job_takes_a_package_and_a_baseline_and_reports_a_usage_error() throws IOException {
         pack();
 
-        Question.Ended ended = job.gitlab("minos run typo", "MINOS_PACKAGE=minos.tar.gz", "MINOS_BASELINE=our bugs");
+        Exec.Result ended = job.gitlab("minos run typo", "MINOS_PACKAGE=minos.tar.gz", "MINOS_BASELINE=our bugs");
 
         assertThat(ended.status()).as(ended.text()).hasValue(Cli.USAGE);
         assertThat(directory.resolve("CALLS")).hasContent("run\ntypo\n--baseline\nour bugs");
@@ -122,7 +122,7 @@ class CiTemplatesTest {
         assertThat(job.shell(script, "APT=0").text()).isEmpty();
         assertThat(job.calls()).last().asString().matches("install .* python3");
 
-        Question.Ended offline = job.shell(script, "APT=100");
+        Exec.Result offline = job.shell(script, "APT=100");
         assertThat(offline.status()).hasValue(0);
         assertThat(offline.text()).contains("cannot install python3");
 
@@ -132,7 +132,7 @@ class CiTemplatesTest {
 
     @Test
     void the_action_refuses_an_open_quote() throws IOException {
-        Question.Ended ended = action("run 'kills");
+        Exec.Result ended = action("run 'kills");
 
         assertThat(ended.status()).hasValue(Cli.USAGE);
         assertThat(ended.text()).contains("a quote that is not closed");
@@ -148,7 +148,7 @@ class CiTemplatesTest {
         assertThat(job.shell(git + "init -q; " + git + "add .; " + git + "commit -qm first").status()).hasValue(0);
 
         for (String change : List.of("", "", git + "commit -q --allow-empty -m second\n")) {
-            Question.Ended ended = job.shell(change + script, "MINOS_URL=" + directory.resolve("minos").toUri());
+            Exec.Result ended = job.shell(change + script, "MINOS_URL=" + directory.resolve("minos").toUri());
             assertThat(ended.status()).as(ended.text()).hasValue(1);
         }
 
@@ -171,7 +171,7 @@ class CiTemplatesTest {
         Files.writeString(Files.createDirectories(minos.resolve(".github/workflows")).resolve("example.yaml"),
                 workflow.replaceAll("OWNER/minos/\\.ci/action@\\S+", "./.ci/action"));
 
-        Question.Ended ended = job.shell("cd ../minos && actionlint");
+        Exec.Result ended = job.shell("cd ../minos && actionlint");
 
         assertThat(ended.status()).as(ended.text()).hasValue(0);
     }

@@ -2,10 +2,10 @@ package io.minos.scenarios.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,21 +60,21 @@ class ReleaseDownloadTest {
         storage.close();
     }
 
-    private Question.Ended action(String version) throws IOException {
+    private Exec.Result action(String version) throws IOException {
         return job.action(Map.of("version", version, "args", "run"), "GITHUB_SERVER_URL=" + forge.url());
     }
 
-    private Question.Ended gitlab(String... variables) throws IOException {
+    private Exec.Result gitlab(String... variables) throws IOException {
         return job.gitlab(RUN, Stream.concat(Stream.of(variables),
                 Stream.of("CI_SERVER_URL=" + forge.url(), "CI_JOB_TOKEN=" + ReleaseServer.TOKEN)).toArray(String[]::new));
     }
 
-    private Question.Ended gitlabRelease(String version, String server) throws IOException {
+    private Exec.Result gitlabRelease(String version, String server) throws IOException {
         return gitlab("MINOS_VERSION=" + version, "MINOS_RELEASES=" + server + RELEASES);
     }
 
     /** Runs a page's download, and the command after it. */
-    private Question.Ended manual(String page, String file) throws IOException {
+    private Exec.Result manual(String page, String file) throws IOException {
         String script = Manual.blocks(Path.of(page)).stream().map(block -> block.stream().skip(1).limit(2)
                         .collect(Collectors.joining("\n")))
                 .filter(lines -> lines.startsWith("curl ") && lines.contains(file)).findFirst().orElseThrow();
@@ -82,13 +82,13 @@ class ReleaseDownloadTest {
                 "RELEASES=" + forge.url() + RELEASES);
     }
 
-    private void assertRan(Question.Ended ended) throws IOException {
+    private void assertRan(Exec.Result ended) throws IOException {
         assertThat(ended.status()).as(ended.text()).hasValue(1);
         assertThat(ended.text()).doesNotContain(ReleaseServer.TOKEN);
         assertThat(job.calls()).endsWith("run", "--out", "verdict");
     }
 
-    private void assertRefused(Question.Ended ended, int status, String message) throws IOException {
+    private void assertRefused(Exec.Result ended, int status, String message) throws IOException {
         assertThat(ended.status()).as(ended.text()).hasValue(status);
         assertThat(ended.text()).contains(message);
         assertThat(job.calls()).isEmpty();
@@ -176,7 +176,7 @@ class ReleaseDownloadTest {
     @CsvSource({"docs/reference/install.md, .tar.gz, setup",
         "docs/reference/install.md, .deb, apt-get install ./minos_" + VERSION + "_all.deb"})
     void the_manual_installs_a_release(String page, String file, String call) throws IOException {
-        Question.Ended ended = manual(page, file);
+        Exec.Result ended = manual(page, file);
 
         assertThat(ended.status()).as(ended.text()).hasValue(0);
         assertThat(job.calls()).isEqualTo(List.of(call));

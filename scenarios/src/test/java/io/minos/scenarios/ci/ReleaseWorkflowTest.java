@@ -3,7 +3,7 @@ package io.minos.scenarios.ci;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +33,7 @@ class ReleaseWorkflowTest {
     }
 
     /** Runs the jobs in their order, each of which must wait for the one before. */
-    private Question.Ended release(String built, String failingCommand) throws IOException {
+    private Exec.Result release(String built, String failingCommand) throws IOException {
         var script = new StringBuilder("PATH=$HOME/bin:$PATH\n");
         String before = "";
         for (var entry : ScratchJob.yaml(WORKFLOW).path("jobs").properties()) {
@@ -52,7 +52,7 @@ class ReleaseWorkflowTest {
 
     @Test
     void it_publishes_both_images_under_one_name_and_then_the_files() throws IOException {
-        Question.Ended ended = release("7.8.9", "");
+        Exec.Result ended = release("7.8.9", "");
 
         assertThat(ended.status()).as(ended.text()).hasValue(0);
         assertThat(job.calls()).noneMatch(call -> call.contains("secret")).containsSubsequence(
@@ -64,7 +64,7 @@ class ReleaseWorkflowTest {
 
     @Test
     void it_publishes_nothing_if_the_build_has_another_version_than_the_tag() throws IOException {
-        Question.Ended ended = release("7.8.9-SNAPSHOT", "");
+        Exec.Result ended = release("7.8.9-SNAPSHOT", "");
 
         assertThat(ended.status()).hasValue(1);
         assertThat(ended.text()).contains("the build is not the release v7.8.9");

@@ -2,8 +2,8 @@ package io.minos.scenarios.ci;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class ScratchJob {
         return Files.exists(directory.resolve("CALLS")) ? Files.readAllLines(directory.resolve("CALLS")) : List.of();
     }
 
-    Question.Ended shell(String script, String... variables) {
+    Exec.Result shell(String script, String... variables) {
         List<String> command = new ArrayList<>(List.of("env", "-C", directory.resolve("store").toString(),
                 "RUNNER_TEMP=" + directory.resolve("temp"), "TMPDIR=" + directory.resolve("temp"), "HOME=" + directory,
                 "GITHUB_ACTION_PATH=" + directory.resolve("minos/.ci/action"), "CI_PROJECT_DIR=.", "no_proxy=*"));
@@ -64,16 +64,16 @@ final class ScratchJob {
                 .forEach(name -> command.add(name + "=" + directory.resolve(name)));
         command.addAll(List.of(variables));
         command.addAll(List.of("bash", "-eo", "pipefail", "-c", script));
-        return Question.run(command, Duration.ofMinutes(1));
+        return Exec.ask(command, Duration.ofMinutes(1));
     }
 
     /** Runs a script after the GitLab template has installed Minos. */
-    Question.Ended gitlab(String script, String... variables) throws IOException {
+    Exec.Result gitlab(String script, String... variables) throws IOException {
         return shell(yaml(".ci/gitlab.yml").at("/.minos/before_script/0").asText() + script, variables);
     }
 
     /** Runs the Action's own steps up to the first failure, with the conditions and variables that it gives them. */
-    Question.Ended action(Map<String, String> inputs, String... variables) throws IOException {
+    Exec.Result action(Map<String, String> inputs, String... variables) throws IOException {
         JsonNode action = yaml(".ci/action/action.yml");
         Map<String, String> values = new HashMap<>();
         values.put("github.action_repository || github.repository", "acme/minos");

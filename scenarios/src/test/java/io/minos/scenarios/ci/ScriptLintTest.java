@@ -3,9 +3,9 @@ package io.minos.scenarios.ci;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +56,7 @@ class ScriptLintTest {
     private static String run(Path in, List<String> files, String... tool) {
         List<String> command = Stream.of(Stream.of("env", "-C", in.toString()), Stream.of(tool), files.stream())
                 .flatMap(words -> words).toList();
-        Question.Ended ended = Question.run(command, Duration.ofMinutes(5));
+        Exec.Result ended = Exec.ask(command, Duration.ofMinutes(5));
         assertThat(ended.status()).as("%s%n%s", command, ended.text()).hasValue(0);
         return ended.text();
     }
@@ -73,7 +73,7 @@ class ScriptLintTest {
 
     @Test
     void go_passes_gofmt_and_go_vet() {
-        assumeTrue(Question.ask(List.of("go", "version"), 60).succeeded(), "there is no go here");
+        assumeTrue(Exec.ask(List.of("go", "version"), Duration.ofSeconds(60)).succeeded(), "there is no go here");
 
         assertThat(run(Manual.ROOT, sources(".go"), "gofmt", "-l")).as("files that gofmt would change").isEmpty();
         for (String module : sources("/go.mod")) {
@@ -104,7 +104,7 @@ class ScriptLintTest {
 
     @Test
     void perl_passes_perlcritic() {
-        assumeTrue(Question.ask(List.of("perlcritic", "--version"), 60).succeeded(), "there is no perlcritic here");
+        assumeTrue(Exec.ask(List.of("perlcritic", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no perlcritic here");
 
         run(Manual.ROOT, sources(".pl"), "perlcritic", "--noprofile", "--gentle");
     }

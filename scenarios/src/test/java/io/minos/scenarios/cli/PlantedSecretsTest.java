@@ -2,8 +2,8 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,7 +103,7 @@ class PlantedSecretsTest {
             Files.writeString(directory.resolve(input.getKey()), input.getValue());
         }
         Files.createDirectory(directory.resolve("out"));
-        Question.Ended ended = minos("run command.yaml --seed 1 --set key=Pl4ntedOption --out out/run", Map.of());
+        Exec.Result ended = minos("run command.yaml --seed 1 --set key=Pl4ntedOption --out out/run", Map.of());
         assertThat(ended.status()).as(ended.text()).hasValue(1);
     }
 
@@ -126,7 +126,7 @@ class PlantedSecretsTest {
             init --kubernetes job.yaml --image x                             | 0
             """)
     void no_command_puts_out_a_secret(String command, String exitCodes) throws IOException {
-        Question.Ended ended = minos(command, Map.of());
+        Exec.Result ended = minos(command, Map.of());
 
         assertThat(exitCodes.split(" ", -1)).as(ended.text()).contains(Integer.toString(ended.status().orElseThrow()));
         assertThat(leaks()).isEmpty();
@@ -145,13 +145,13 @@ class PlantedSecretsTest {
         assertThat(leaks()).isEmpty();
     }
 
-    private Question.Ended minos(String command, Map<String, String> variables) throws IOException {
+    private Exec.Result minos(String command, Map<String, String> variables) throws IOException {
         List<String> words = new ArrayList<>(List.of("env", "-C", directory.toString(),
                 "STORE_URL=redis://app:Pl4ntedVariable@db/0", "STORE_TOKEN=Pl4ntedToken"));
         variables.forEach((name, value) -> words.add(name + "=" + value));
         words.add(Manual.ROOT.resolve("minos").toString());
         Stream.of(command.split(" ", -1)).map(word -> word.replace('_', ' ').replace("n1:", "n1: ")).forEach(words::add);
-        Question.Ended ended = Question.run(words, Duration.ofMinutes(2));
+        Exec.Result ended = Exec.ask(words, Duration.ofMinutes(2));
         Files.writeString(Files.createTempFile(directory.resolve("out"), "console", ".txt"), ended.text());
         return ended;
     }

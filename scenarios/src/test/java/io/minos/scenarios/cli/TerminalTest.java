@@ -2,8 +2,8 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class TerminalTest {
     }
 
     private String onTerminal(String line) {
-        Question.Ended ended = Question.run(List.of("env", "-C", directory.toString(), "-u", "CI", "-u", "NO_COLOR",
+        Exec.Result ended = Exec.ask(List.of("env", "-C", directory.toString(), "-u", "CI", "-u", "NO_COLOR",
                 "TERM=xterm", "SHELL=/bin/sh", "script", "-qec", "stty cols 50; " + line, "/dev/null"),
                 Duration.ofMinutes(2));
         assertThat(ended.status()).as(ended.text()).hasValue(1);

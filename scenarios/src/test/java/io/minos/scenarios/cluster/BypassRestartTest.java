@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.network.NamespacePrivileges;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
@@ -73,7 +73,7 @@ class BypassRestartTest {
                 ? List.of("setpriv", "--bounding-set=-net_admin,-sys_admin", "--inh-caps=-all") : List.of());
         List<String> trial = new ArrayList<>(command);
         trial.addAll(NamespacePrivileges.granting(List.of("true")));
-        assumeTrue(catchThrowable(() -> Commands.run(trial)) == null, "needs user namespaces");
+        assumeTrue(catchThrowable(() -> Exec.of(trial).output()) == null, "needs user namespaces");
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(run("$2", "$2"));

@@ -3,7 +3,7 @@ package io.minos.scenarios.cluster;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.network.Ports;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class Sshd implements AutoCloseable {
         assumeTrue(Files.isExecutable(Path.of(PROGRAM)), "needs sshd: apt install openssh-server");
         Files.createDirectories(directory);
         for (String key : List.of("host", "user")) {
-            Commands.run(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory.resolve(key).toString()));
+            Exec.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory.resolve(key).toString()).output();
         }
         int port = Ports.free();
         Path configuration = Files.writeString(directory.resolve("configuration"), """

@@ -3,11 +3,12 @@ package io.minos.scenarios.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,8 @@ class AsComposeTest {
 
     @BeforeAll
     static void requirePrograms() {
-        assumeTrue(Question.ask(List.of("sh", "-ec", "PATH=$PATH:/usr/sbin; for each in podman dockerd docker-compose"
-                + " busybox psql python3 redis-server; do command -v $each; done; unshare --net --mount true"), 60)
+        assumeTrue(Exec.ask(List.of("sh", "-ec", "PATH=$PATH:/usr/sbin; for each in podman dockerd docker-compose"
+                + " busybox psql python3 redis-server; do command -v $each; done; unshare --net --mount true"), Duration.ofSeconds(60))
                 .succeeded(), "it needs root, podman, Docker, docker-compose, busybox, PostgreSQL, Redis and python3");
     }
 

@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.launch.internal.DrawnRuns;
 import io.minos.scenarios.launch.internal.RunEnvironment;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.Overrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -30,8 +31,8 @@ class ContainersTest {
 
     @BeforeAll
     static void startEngine() throws IOException {
-        assumeTrue(Question.ask(List.of("sh", "-ec", "for each in podman runc docker-compose etcd busybox psql python3;"
-                + " do command -v $each; done; unshare --net --mount true"), 60).succeeded(),
+        assumeTrue(Exec.ask(List.of("sh", "-ec", "for each in podman runc docker-compose etcd busybox psql python3;"
+                + " do command -v $each; done; unshare --net --mount true"), Duration.ofSeconds(60)).succeeded(),
                 "it needs root, podman, runc, docker-compose, etcd, busybox, PostgreSQL and python3");
         engine = new PrivateEngine(directory);
         engine.run(0, """

@@ -3,11 +3,12 @@ package io.minos.scenarios.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Main;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,9 +23,9 @@ class ContainerCanariesTest {
 
     @BeforeAll
     static void assumeRoot() {
-        assumeTrue(System.getProperty("os.arch").equals("amd64") && Question.ask(List.of("sh", "-c",
+        assumeTrue(System.getProperty("os.arch").equals("amd64") && Exec.ask(List.of("sh", "-c",
                 "for p in perl strace ip setpriv; do command -v $p || exit; done; unshare --pid --net --mount true"),
-                60).succeeded(), "it needs root, perl, strace, ip and setpriv on x86-64");
+                Duration.ofSeconds(60)).succeeded(), "it needs root, perl, strace, ip and setpriv on x86-64");
     }
 
     private static String minos(List<String> options, String... arguments) {
@@ -34,7 +35,7 @@ class ContainerCanariesTest {
                 "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Dminos.home=" + System.getProperty("minos.home"),
                 "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
-        return Question.ask(command, 180).text().replaceAll(" +", " ");
+        return Exec.ask(command, Duration.ofSeconds(180)).text().replaceAll(" +", " ");
     }
 
     @Test

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.network.NamespacePrivileges;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.internal.FileFormat;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class InitAndDoctorTest {
     }
 
     private int doctor() throws IOException {
-        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
         // The machine may be overloaded.
         edit("kv.yaml", "cluster:\n", "timeout: 30s\ncluster:\n  timeouts: {leader: 30s, version: 30s}\n");
         return minos("doctor", file("kv.yaml").toString(), "--out", directory.resolve("doctor").toString());

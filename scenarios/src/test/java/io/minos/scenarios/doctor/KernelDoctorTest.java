@@ -3,12 +3,13 @@ package io.minos.scenarios.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Main;
-import io.minos.scenarios.process.Question;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KernelDoctorTest {
     @Test
     void it_names_the_one_option_that_the_kernel_lacks(@TempDir Path programs) throws IOException {
-        assumeTrue(Question.ask(List.of("sh", "-c", "command -v nft tc && unshare --net nft list tables"), 60)
+        assumeTrue(Exec.ask(List.of("sh", "-c", "command -v nft tc && unshare --net nft list tables"), Duration.ofSeconds(60))
                 .succeeded(), "it needs root, nft and tc");
         // This is how nft fails on a kernel without the option.
         Files.writeString(programs.resolve("nft"), """
@@ -38,7 +39,7 @@ class KernelDoctorTest {
 
     @Test
     void without_perl_it_asks_for_perl_and_for_no_other_kernel(@TempDir Path programs) throws IOException {
-        assumeTrue(Question.ask(List.of("unshare", "--net", "true"), 60).succeeded(), "it needs root");
+        assumeTrue(Exec.ask(List.of("unshare", "--net", "true"), Duration.ofSeconds(60)).succeeded(), "it needs root");
         for (String directory : System.getenv("PATH").split(":", -1)) {
             for (File program : Stream.ofNullable(new File(directory).listFiles()).flatMap(Stream::of).toList()) {
                 Path link = programs.resolve(program.getName());
@@ -60,9 +61,9 @@ class KernelDoctorTest {
     }
 
     private static String doctor(String path) {
-        return Question.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env", "PATH=" + path,
+        return Exec.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env", "PATH=" + path,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName(), "doctor"), 120).text()
+                System.getProperty("java.class.path"), Main.class.getName(), "doctor"), Duration.ofSeconds(120)).text()
                 .replaceAll(" +", " ");
     }
 }

@@ -2,12 +2,13 @@ package io.minos.scenarios.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.StoreRuns;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,13 +26,13 @@ class LineEndingsTest {
         Path checkout = directory.resolve("checkout");
 
         // The repository is a new one, because these sources may come from an archive.
-        var git = Question.ask(List.of("sh", "-ec", """
+        var git = Exec.ask(List.of("sh", "-ec", """
                 cd "$0"
                 export GIT_DIR="$1/git" GIT_WORK_TREE="$PWD"
                 git init --quiet
                 git -c core.compression=0 add -- .gitattributes minos .ci docs '*/src/*'
                 git -c core.autocrlf=true checkout-index --all --prefix="$1/checkout/"
-                """, ROOT.toString(), directory.toString()), 120);
+                """, ROOT.toString(), directory.toString()), Duration.ofSeconds(120));
 
         assertThat(git.succeeded()).as(git.text()).isTrue();
         assertThat(checkout.resolve("minos")).isExecutable();

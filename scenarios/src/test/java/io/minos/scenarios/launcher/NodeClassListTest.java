@@ -2,8 +2,8 @@ package io.minos.scenarios.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class NodeClassListTest {
 
     @Test
     void the_package_lists_nine_tenths_of_the_classes_that_a_node_loads() throws IOException {
-        Question.Ended built = Question.run(List.of(Manual.ROOT + "/minos", "build"), Duration.ofMinutes(20));
+        Exec.Result built = Exec.ask(List.of(Manual.ROOT + "/minos", "build"), Duration.ofMinutes(20));
         assertThat(built.status()).as(built.text()).hasValue(0);
         List<String> recorded = Files.readAllLines(Manual.ROOT.resolve("target/node.classes")).stream()
                 // A line with @cp has indexes into a constant pool, which any change to its class shifts.

@@ -2,9 +2,9 @@ package io.minos.scenarios.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.launcher.MadeUpCheckout.Ended;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ class OtherSystemsTest {
     private Path busyBox() throws IOException {
         StoreRuns.assumeInstalled("busybox");
         Path bin = Files.createDirectory(directory.resolve("busybox"));
-        assertThat(Question.run(List.of("busybox", "--install", "-s", bin.toString()), Duration.ofMinutes(1)).status()).hasValue(0);
+        assertThat(Exec.ask(List.of("busybox", "--install", "-s", bin.toString()), Duration.ofMinutes(1)).status()).hasValue(0);
         return bin;
     }
 

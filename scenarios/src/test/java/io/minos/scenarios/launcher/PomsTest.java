@@ -2,9 +2,9 @@ package io.minos.scenarios.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ class PomsTest {
     @Test
     void every_published_pom_has_its_own_name_and_description() {
         String script = Manual.ROOT.resolve("scenarios/distribution/artifacts").toString();
-        List<String> artifacts = Question.run(List.of("bash", script), Duration.ofMinutes(1)).text().lines().toList();
+        List<String> artifacts = Exec.ask(List.of("bash", script), Duration.ofMinutes(1)).text().lines().toList();
 
         assertThat(artifacts).contains("minos .", "minos-junit scenarios/junit").doesNotContain("lint .ci/lint")
                 .allSatisfy(line -> assertThat(Manual.text(Path.of(line.split(" ")[1], "pom.xml")))

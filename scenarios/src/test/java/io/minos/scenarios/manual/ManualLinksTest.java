@@ -2,7 +2,7 @@ package io.minos.scenarios.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ class ManualLinksTest {
     @BeforeAll
     static void listThePackage() throws IOException {
         String script = Manual.ROOT.resolve("scenarios/distribution/manual-files").toString();
-        Question.Ended ended = Question.run(List.of("bash", script), Duration.ofMinutes(1));
+        Exec.Result ended = Exec.ask(List.of("bash", script), Duration.ofMinutes(1));
         assertThat(ended.status()).as(ended.text()).hasValue(0);
         for (String line : ended.text().lines().toList()) {
             for (Path path = Path.of(line).normalize(); path != null; path = path.getParent()) {

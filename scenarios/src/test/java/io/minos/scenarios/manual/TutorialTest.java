@@ -3,8 +3,8 @@ package io.minos.scenarios.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.StoreRuns;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class TutorialTest {
     @Test
     void the_last_step_finds_a_real_bug_of_etcd() throws IOException {
         StoreRuns.assumeInstalled("etcd");
-        String version = Question.run(List.of("etcd", "--version"), Duration.ofMinutes(1)).text();
+        String version = Exec.ask(List.of("etcd", "--version"), Duration.ofMinutes(1)).text();
         assumeTrue(version.matches("(?s).*etcd Version: 3\\.[456]\\..*"), "there is no etcd before 3.7 on the PATH");
 
         assertThat(type(line -> line.contains(ON_ETCD))).contains("known  etcd issue 18667");
@@ -59,7 +59,7 @@ class TutorialTest {
                 .flatMap(block -> block.stream().skip(1)).filter(chosen).toList();
         String output = "";
         for (String line : lines) {
-            Question.Ended ended = Question.run(List.of("env", "-C", checkout.toString(), "MINOS_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+            Exec.Result ended = Exec.ask(List.of("env", "-C", checkout.toString(), "MINOS_JAVA_OPTS=-XX:TieredStopAtLevel=1",
                     "bash", "-c", line), Duration.ofMinutes(4));
             Matcher expected = EXIT_CODE.matcher(line);
             assertThat(ended.status()).as("%s%n%s", line, ended.text())

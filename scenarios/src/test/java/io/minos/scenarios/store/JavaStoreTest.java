@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.process.Exec;
 import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ class JavaStoreTest {
 
     @Test
     void the_store_is_judged_by_its_classes_name() throws IOException {
-        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
 
         Path scenario = Files.writeString(directory.resolve("small.yaml"), """
                 name: small
@@ -84,7 +84,7 @@ class JavaStoreTest {
     @Test
     @Timeout(300)
     void the_commands_that_minos_prints_work(@TempDir Path work) throws IOException {
-        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
         Path classes = Files.createSymbolicLink(work.resolve("my classes"), directory);
         // A regression scenario takes only a store below the working directory.
         Path store = Files.writeString(Path.of("target/forgetful-store.py"),
@@ -118,7 +118,7 @@ class JavaStoreTest {
 
     /** Runs the command with the words that a shell makes of it, and returns its output. */
     private String type(String command, Integer... exitCodes) {
-        String words = Question.run(List.of("bash", "-c", "printf '%s\\n' " + command), Duration.ofMinutes(1)).text();
+        String words = Exec.ask(List.of("bash", "-c", "printf '%s\\n' " + command), Duration.ofMinutes(1)).text();
         out.getBuffer().setLength(0);
         assertThat(execute(words.lines().skip(1).toArray(String[]::new))).as("%s%n%s", command, out)
                 .isIn(List.of(exitCodes));

@@ -139,9 +139,9 @@ final class CommandTarget {
     }
 
     private Shell.Ended awaitEvidenceCommand() throws IOException {
-        long endNanos = System.nanoTime() + SEEN_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(SEEN_WITHIN);
         Shell.Ended looked = lookByCommand();
-        while (!looked.succeeded() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_AGAIN.toMillis())) {
+        while (!looked.succeeded() && !deadline.hasPassed() && Deadline.pause(LOOK_AGAIN.toMillis())) {
             looked = lookByCommand();
         }
         return looked;
@@ -271,10 +271,10 @@ final class CommandTarget {
     }
 
     private String healWithRetries() throws IOException {
-        long endNanos = System.nanoTime() + HEAL_AGAIN_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(HEAL_AGAIN_WITHIN);
         Shell.Ended healed = runHeal();
         for (int attempt = 2; attempt <= HEAL_ATTEMPTS && !healed.succeeded() && !healedOnce
-                && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_AGAIN.toMillis()); attempt++) {
+                && !deadline.hasPassed() && Deadline.pause(LOOK_AGAIN.toMillis()); attempt++) {
             healed = runHeal();
         }
         if (healed.succeeded() || healedOnce) {

@@ -3,7 +3,7 @@ package io.minos.nemesis.internal.crash;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.FileWatch;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -89,7 +89,7 @@ final class DiskRecorder {
 
     private static synchronized String calls(boolean watches) throws IOException {
         if (!CALLS.containsKey(watches)) {
-            CALLS.put(watches, Commands.run(List.of("env", "LC_ALL=C", "perl", "-e", script(watches), ARCHITECTURE)));
+            CALLS.put(watches, Exec.of("env", "LC_ALL=C", "perl", "-e", script(watches), ARCHITECTURE).output());
         }
         return CALLS.get(watches);
     }

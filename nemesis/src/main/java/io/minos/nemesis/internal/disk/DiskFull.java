@@ -130,9 +130,9 @@ public final class DiskFull implements Fault {
     }
 
     private static Evidence full(String node, Ballast ballast) throws IOException {
-        long endNanos = System.nanoTime() + FULL_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(FULL_WITHIN);
         Optional<String> refusal = ballast.refusal();
-        while (refusal.isEmpty() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS)) {
+        while (refusal.isEmpty() && !deadline.hasPassed() && Deadline.pause(LOOK_MILLIS)) {
             refusal = ballast.refusal();
         }
         return refusal.isPresent()

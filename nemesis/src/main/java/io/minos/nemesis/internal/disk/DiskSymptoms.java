@@ -83,10 +83,10 @@ final class DiskSymptoms {
 
     /** Gives the last word; to be called while the disk is still broken. */
     void conclude(Consumer<Evidence> seen) {
-        long endNanos = System.nanoTime() + NOTICED_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(NOTICED_WITHIN);
         do {
             observe(seen);
-        } while (!reported && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
+        } while (!reported && !deadline.hasPassed() && Deadline.pause(LOOK_MILLIS));
         if (!reported) {
             reported = true;
             seen.accept(Evidence.against(WHAT, node + " did not notice its disk: it logged no such error, did not crash"

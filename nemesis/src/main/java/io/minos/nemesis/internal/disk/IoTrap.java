@@ -106,8 +106,8 @@ final class IoTrap {
             kill.heal(started -> { });
             awaitCatchUp(prepared);
         });
-        long endNanos = System.nanoTime() + LAUNCHED_WITHIN.toNanos();
-        while (cluster.pid(node).isEmpty() && !start.isDone() && System.nanoTime() - endNanos < 0) {
+        Deadline deadline = Deadline.after(LAUNCHED_WITHIN);
+        while (cluster.pid(node).isEmpty() && !start.isDone() && !deadline.hasPassed()) {
             Deadline.pause(1);
         }
         try {
@@ -131,11 +131,11 @@ final class IoTrap {
             awaitHit(spec.action() == IoAction.RECORD ? Duration.ZERO : REACHED_WITHIN.plus(spec.delay()), seen);
             return;
         }
-        long endNanos = System.nanoTime() + REACHED_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(REACHED_WITHIN);
         boolean again;
         do {
             again = accompany(inBackground(this::request), seen) && spec.action() != IoAction.RECORD;
-        } while (again && !decided && System.nanoTime() - endNanos < 0);
+        } while (again && !decided && !deadline.hasPassed());
     }
 
     private void request() throws IOException {

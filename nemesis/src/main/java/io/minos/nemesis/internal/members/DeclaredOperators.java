@@ -70,14 +70,14 @@ public final class DeclaredOperators implements Operators, Membership {
 
     /** Repeats the action, since the cluster may still be recovering from another fault. */
     void addReplica(String node) throws IOException {
-        long endNanos = System.nanoTime() + CHANGE_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(CHANGE_WITHIN);
         while (true) {
             try {
                 String via = runningLeaderFirst().stream().findFirst().orElse(node);
                 perform(request(OperatorAction.ADD_REPLICA, node, via, 0));
                 return;
             } catch (IOException e) {
-                if (System.nanoTime() - endNanos > 0 || !Deadline.pause(POLL_MILLIS)) {
+                if (deadline.hasPassed() || !Deadline.pause(POLL_MILLIS)) {
                     throw e;
                 }
             }
@@ -115,7 +115,7 @@ public final class DeclaredOperators implements Operators, Membership {
         if (!steady) {
             throw new IOException("the evidence of " + action.text() + " changes by itself, so it proves nothing");
         }
-        long endNanos = System.nanoTime() + store.effectWithin().toNanos();
+        Deadline deadline = Deadline.after(store.effectWithin());
         String problem;
         do {
             try {
@@ -127,7 +127,7 @@ public final class DeclaredOperators implements Operators, Membership {
             } catch (IOException e) {
                 problem = String.valueOf(e.getMessage()); // A fault that waited for the action may have hit the node.
             }
-        } while (System.nanoTime() - endNanos < 0 && Deadline.pause(POLL_MILLIS));
+        } while (!deadline.hasPassed() && Deadline.pause(POLL_MILLIS));
         throw new IOException(action.text() + " succeeded at " + node + ", but " + problem);
     }
 
@@ -172,10 +172,10 @@ public final class DeclaredOperators implements Operators, Membership {
         if (cluster.pid(node).isPresent()) return; // An earlier try has started the new member.
         Set<String> unaware = new TreeSet<>(reach(Optional.empty(), node, members -> true).keySet());
         if (unaware.contains(node)) return; // An earlier try has added it.
-        long endNanos = System.nanoTime() + CHANGE_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(CHANGE_WITHIN);
         do {
             unaware.removeIf(other -> hasForgotten(other, node));
-        } while (!unaware.isEmpty() && System.nanoTime() - endNanos < 0 && Deadline.pause(POLL_MILLIS));
+        } while (!unaware.isEmpty() && !deadline.hasPassed() && Deadline.pause(POLL_MILLIS));
         if (!unaware.isEmpty()) {
             throw new IOException(String.join(", ", unaware) + " did not learn that " + node + " was removed");
         }

@@ -107,10 +107,10 @@ public final class BadPackets implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         harmed = harm.begin(filter, injection);
-        long endNanos = System.nanoTime() + FIRST_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(FIRST_WITHIN);
         do {
             observe(seen);
-        } while (!proved && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
+        } while (!proved && !deadline.hasPassed() && Deadline.pause(LOOK_MILLIS));
     }
 
     @Override

@@ -192,10 +192,10 @@ public final class Cut implements Fault {
     /** What Toxiproxy had already let through before the cut may still be on its way. */
     private void awaitQuiet() throws IOException {
         network.catchUp();
-        long endNanos = System.nanoTime() + QUIET_AFTER.toNanos();
+        Deadline deadline = Deadline.after(QUIET_AFTER);
         long before = -1;
         long now = delivered();
-        while (now != before && System.nanoTime() - endNanos < 0 && Deadline.pause(QUIET_MILLIS)) {
+        while (now != before && !deadline.hasPassed() && Deadline.pause(QUIET_MILLIS)) {
             before = now;
             now = delivered();
         }

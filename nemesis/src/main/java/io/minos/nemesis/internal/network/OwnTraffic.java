@@ -156,10 +156,10 @@ final class OwnTraffic {
             return;
         }
         try {
-            long endNanos = System.nanoTime() + patience.toNanos();
+            Deadline deadline = Deadline.after(patience);
             do {
                 judge(seen);
-            } while (isPending() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
+            } while (isPending() && !deadline.hasPassed() && Deadline.pause(LOOK_MILLIS));
             giveUp(seen, whyNotHit());
         } catch (IOException | RuntimeException e) {
             giveUp(seen, "cannot count it: " + e.getMessage());

@@ -86,9 +86,9 @@ public final class Upgrade implements Fault {
     }
 
     private static void goBack(RollingRestart back, Consumer<Evidence> seen) throws IOException {
-        long endNanos = System.nanoTime() + BACK_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(BACK_WITHIN);
         while (!back.goOn(one -> seen.accept(Evidence.note("way-back", one.detail())))) {
-            if (System.nanoTime() - endNanos > 0 || !Deadline.pause(LOOK_MILLIS)) {
+            if (deadline.hasPassed() || !Deadline.pause(LOOK_MILLIS)) {
                 throw new IOException("the rollback is incomplete: " + back.obstacle());
             }
         }

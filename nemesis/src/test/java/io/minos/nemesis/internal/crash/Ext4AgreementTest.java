@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ final class Ext4AgreementTest {
         long nanos = System.nanoTime();
         var random = new SplittableRandom(1);
         clear(ext4);
-        Commands.run(ext4.wrap(command(program, ext4)));
+        Exec.of(ext4.wrap(command(program, ext4))).output();
         Map<String, Object> written = facts(DiskImage.read(ext4.dataDirFromHere(NODE)));
         ext4.failing().cutPower(List.of(NODE));
         ext4.failing().mountAgain(NODE);

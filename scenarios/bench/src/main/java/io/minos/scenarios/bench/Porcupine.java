@@ -2,11 +2,10 @@ package io.minos.scenarios.bench;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 /** Porcupine (github.com/anishathalye/porcupine), in a Go program of ours that is built where Go is, to measure against. */
 final class Porcupine implements AutoCloseable {
@@ -67,18 +65,12 @@ final class Porcupine implements AutoCloseable {
         };
     }
 
-    private String run(Duration within, String... command) throws IOException, InterruptedException {
-        Path out = directory.resolve("out.txt");
-        Path errors = directory.resolve("errors.txt");
-        TiedProcess tool = TiedProcess.start(new ProcessBuilder(command).directory(directory.toFile()).redirectOutput(out.toFile()).redirectError(errors.toFile()));
-        Process process = tool.root();
+    private String run(Duration within, String... command) {
         try {
-            if (!process.waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) throw new HarnessFailure(command[0] + " did not end within " + within.toSeconds() + " s");
-        } finally {
-            tool.end();
+            return Exec.of(command).named(command[0]).in(directory).within(within).tied().output();
+        } catch (IOException e) {
+            throw new HarnessFailure(String.valueOf(e.getMessage()), e);
         }
-        if (process.exitValue() != 0) throw new HarnessFailure(command[0] + " failed: " + Files.readString(errors, StandardCharsets.UTF_8).lines().reduce((first, last) -> last).orElse("exit code " + process.exitValue()));
-        return Files.readString(out, StandardCharsets.UTF_8);
     }
 
     @Override

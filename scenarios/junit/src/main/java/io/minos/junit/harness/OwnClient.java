@@ -7,7 +7,8 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.junit.CallFailedException;
 import io.minos.junit.StoreClient;
-import io.minos.scenarios.process.Pause;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -65,7 +66,7 @@ record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, At
     private Action told(String key, Operation operation) {
         boolean repeatable = operation.readOnly() || operation.asked() instanceof Action.Write;
         boolean mayHaveHappened = false;
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Deadline deadline = Deadline.after(PATIENCE);
         while (true) {
             String node = node();
             Outcome<Answer> outcome = callers.ask(node, key, operation);
@@ -75,7 +76,7 @@ record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, At
             turn.incrementAndGet(); // it may be away for long
             boolean unknown = outcome instanceof Outcome.Info && !operation.readOnly();
             mayHaveHappened |= unknown;
-            if (unknown && !repeatable || nodes.size() == 1 || System.nanoTime() > deadline) {
+            if (unknown && !repeatable || nodes.size() == 1 || deadline.hasPassed()) {
                 throw failed(node, operation, outcome.problem().orElseThrow(), mayHaveHappened);
             }
             rest();
@@ -92,7 +93,7 @@ record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, At
 
     private static void rest() {
         try {
-            Pause.brief();
+            Waits.sleepBriefly();
         } catch (IOException interrupted) {
             throw new UncheckedIOException(interrupted);
         }

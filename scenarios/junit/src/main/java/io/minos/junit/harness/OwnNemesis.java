@@ -10,12 +10,13 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.Closeable;
@@ -67,9 +68,9 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
         var spec = new FaultSpec(kind(kind), target(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
         requirePossible(spec);
         endTestIfHeld();
-        long deadline = System.nanoTime() + TARGET_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(TARGET_WITHIN);
         while (!nemesis.hasTarget(spec)) {
-            if (System.nanoTime() > deadline) {
+            if (deadline.hasPassed()) {
                 throw new MinosException("the fault " + kind + " finds no target \"" + target + "\" within " + TARGET_WITHIN.toSeconds() + " s", null);
             }
             rest();
@@ -125,7 +126,7 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
 
     private static void rest() {
         try {
-            Pause.brief();
+            Waits.sleepBriefly();
         } catch (IOException interrupted) {
             throw new MinosException("the test was interrupted", interrupted);
         }

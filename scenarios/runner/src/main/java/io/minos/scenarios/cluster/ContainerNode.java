@@ -1,17 +1,17 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcFs;
+import io.minos.nemesis.process.TiedProcess;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.container.internal.ComposeProject;
 import io.minos.scenarios.container.internal.ContainerDisks;
 import io.minos.scenarios.container.internal.HealthMonitor;
 import io.minos.scenarios.container.internal.RestartPolicy;
-import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.TiedProcess;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +93,7 @@ final class ContainerNode extends NodeProcess {
         }
         // Podman refuses to start a container while it cleans up after the last exit. That is no exit of the node.
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Pause.millis(500L * attempt);
+            Waits.sleep(500L * attempt);
             project.names().add(List.of(service));
             health = project.healthMonitor(service);
             startedNanos = System.nanoTime();
@@ -126,9 +126,9 @@ final class ContainerNode extends NodeProcess {
 
     /** Returns whether the engine has started the container, which may have ended again. */
     private boolean awaitStart(Process attached) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-        while (System.nanoTime() - deadline < 0) {
-            Pause.millis(100);
+        Deadline deadline = Deadline.after(Duration.ofSeconds(SECONDS_MAX));
+        while (!deadline.hasPassed()) {
+            Waits.sleep(100);
             boolean isOver = !attached.isAlive();
             String[] state = project.engine().run("container", "inspect",
                     "--format={{if .State.Running}}{{.State.Pid}}{{else}}0{{end}} {{.State.StartedAt}}", container)

@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.container.internal.ComposeProject;
 import io.minos.scenarios.container.internal.ComposeSection;
@@ -9,7 +10,6 @@ import io.minos.scenarios.container.internal.ComposeService;
 import io.minos.scenarios.container.internal.HealthMonitor;
 import io.minos.scenarios.container.internal.HealthMonitor.Status;
 import io.minos.scenarios.container.internal.TrialStart;
-import io.minos.scenarios.process.Pause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,7 +120,7 @@ public final class ContainerStart {
             } else if (System.nanoTime() - began > EXPLAINED_AFTER.toNanos() && !awaited.isEmpty()) {
                 delays.accept(awaited.get(0));
             }
-            Pause.millis(100);
+            Waits.sleep(100);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.network.NodePids;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +28,7 @@ final class Dialers implements NodePids {
 
     @Override
     public Set<Long> commands() {
-        return Question.running();
+        return Exec.tiedPids();
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Signal;
-import io.minos.scenarios.process.TiedProcess;
+import io.minos.nemesis.process.TiedProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

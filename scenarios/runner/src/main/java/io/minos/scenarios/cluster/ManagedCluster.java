@@ -59,7 +59,7 @@ import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.ShutdownHook;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.Backends;

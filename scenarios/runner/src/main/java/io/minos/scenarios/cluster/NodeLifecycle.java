@@ -9,9 +9,10 @@ import io.minos.checker.history.index.ExitFacts;
 import io.minos.checker.history.index.NodeExit;
 import io.minos.checker.history.index.RestartFacts;
 import io.minos.nemesis.cluster.Processes;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.members.StuckMembers;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.internal.PolicyRestarts;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
@@ -130,9 +131,9 @@ final class NodeLifecycle implements Processes {
             for (Member member : tier) {
                 launch(member);
             }
-            long deadline = System.nanoTime() + BOOTSTRAP_WITHIN.toNanos();
-            while (apart && System.nanoTime() - deadline < 0 && roster.alive().anyMatch(this::isBootstrapping)) {
-                Pause.millis(BOOTSTRAP_POLL_MILLIS);
+            Deadline deadline = Deadline.after(BOOTSTRAP_WITHIN);
+            while (apart && !deadline.hasPassed() && roster.alive().anyMatch(this::isBootstrapping)) {
+                Waits.sleep(BOOTSTRAP_POLL_MILLIS);
             }
         } finally {
             placement.refusePeers(false);
@@ -221,7 +222,7 @@ final class NodeLifecycle implements Processes {
                 String reason = store.reason(member.name());
                 throw member.complaint("does not serve" + (reason.isEmpty() ? "" : ": " + reason) + placement.suspicion());
             }
-            Pause.brief();
+            Waits.sleepBriefly();
         }
     }
 

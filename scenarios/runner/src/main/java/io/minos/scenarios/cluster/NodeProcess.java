@@ -4,16 +4,18 @@ import io.minos.checker.check.profile.LineKind;
 import io.minos.checker.check.profile.LogFormat;
 import io.minos.checker.check.profile.OlderProfiles;
 import io.minos.format.output.Artifacts;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
+import io.minos.nemesis.process.TiedProcess;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.internal.EnglishMessages;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.logs.internal.LogStamper;
-import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
@@ -150,9 +152,9 @@ class NodeProcess {
 
     /** The report quotes the log of the last process, so it has to come before the next process. */
     private synchronized void awaitReportOfCrash() {
-        long deadline = System.nanoTime() + Duration.ofSeconds(2).toNanos();
+        Deadline deadline = Deadline.after(Duration.ofSeconds(2));
         try {
-            while (hasCrashed() && reportedPid != process.root().pid() && System.nanoTime() - deadline < 0) {
+            while (hasCrashed() && reportedPid != process.root().pid() && !deadline.hasPassed()) {
                 wait(50);
             }
         } catch (InterruptedException e) {
@@ -224,12 +226,7 @@ class NodeProcess {
     }
 
     static boolean hasEnded(TiedProcess process, long seconds) throws IOException {
-        try {
-            return process.root().waitFor(seconds, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return Waits.get(() -> process.root().waitFor(seconds, TimeUnit.SECONDS));
     }
 
     /** That it ends is wanted from now on. */

@@ -1,12 +1,13 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.client.HttpTransport;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.etcd.internal.GatewayProbe;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.ShutdownHook;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.Closeable;
@@ -83,12 +84,12 @@ public final class PlainCluster implements Closeable {
     }
 
     private void awaitReady(NodeProcess process, BooleanSupplier isReady) throws IOException {
-        long deadline = System.nanoTime() + READY_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(READY_WITHIN);
         while (!isReady.getAsBoolean()) {
-            if (!process.isAlive() || System.nanoTime() > deadline) {
+            if (!process.isAlive() || deadline.hasPassed()) {
                 throw new IOException("a node does not serve; " + process.lastWords());
             }
-            Pause.brief();
+            Waits.sleepBriefly();
         }
     }
 

@@ -2,7 +2,7 @@ package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.process.FileWatch;
-import io.minos.scenarios.process.TiedProcess;
+import io.minos.nemesis.process.TiedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,11 +3,12 @@ package io.minos.scenarios.cluster;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -43,8 +44,8 @@ record RestoredNode(StoreProgram program, Path directory) {
             Contents original = backUp(cluster, node, backup);
             NodeAddress address = Addresses.free(program, 1).get(0);
             var place = new NodePlace(NAME, files.resolve("data"), address.peers(), address.client(), Map.of(NAME, address.peers()), OptionalLong.empty());
-            Question.Said said = Question.ask(Stream.concat(program.restoreTool().stream(),
-                    program.restoreArguments(backup, place).stream()).toList(), (int) WITHIN.toSeconds());
+            Exec.Result said = Exec.ask(Stream.concat(program.restoreTool().stream(),
+                    program.restoreArguments(backup, place).stream()).toList(), Duration.ofSeconds((int) WITHIN.toSeconds()));
             if (!said.succeeded()) {
                 throw new IOException(String.join(" ", program.restoreTool()) + " failed: "
                         + said.text().strip().replaceAll("\\s*\\R\\s*", "; "));
@@ -77,12 +78,12 @@ record RestoredNode(StoreProgram program, Path directory) {
         Journal unrecorded = (node, client, operation) -> client.perform(operation); // the history is that of the other cluster
         try (StoreNodes alone = program.nodes(List.of(place), node -> process.isAlive(), unrecorded, directory)) {
             process.startedBy(start).start();
-            long deadline = System.nanoTime() + WITHIN.toNanos();
+            Deadline deadline = Deadline.after(WITHIN);
             while (!alone.serves(NAME)) {
-                if (!process.isAlive() || System.nanoTime() - deadline > 0) {
+                if (!process.isAlive() || deadline.hasPassed()) {
                     throw new IOException("the restored node does not serve; " + process.lastWords());
                 }
-                Pause.brief();
+                Waits.sleepBriefly();
             }
             return alone.operators().contents(NAME, revision);
         } finally {

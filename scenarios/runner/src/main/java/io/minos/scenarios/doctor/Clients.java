@@ -8,6 +8,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.time.Duration;
@@ -93,9 +94,9 @@ final class Clients {
 
     /** Returns the first result that is good, or the last one when the time is over. */
     static <T> T retry(Duration limit, Supplier<T> attempt, Predicate<T> good) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
+        Deadline deadline = Deadline.after(limit);
         T result = attempt.get();
-        while (!good.test(result) && System.nanoTime() - deadline < 0) {
+        while (!good.test(result) && !deadline.hasPassed()) {
             TimeUnit.MILLISECONDS.sleep(REST_MILLIS);
             result = attempt.get();
         }

@@ -11,6 +11,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.StoreProgram;
@@ -94,8 +95,8 @@ final class FaultTrials {
     Diagnosis operate(FaultKind kind) throws InterruptedException {
         // A node that returns from the partition may force an election seconds later, during which actions fail.
         ActiveFault fault = injectAndHeal(kind);
-        long endNanos = System.nanoTime() + ELECTED_WITHIN.toNanos();
-        while (!fault.effective() && fault.healed() && System.nanoTime() - endNanos < 0
+        Deadline deadline = Deadline.after(ELECTED_WITHIN);
+        while (!fault.effective() && fault.healed() && !deadline.hasPassed()
                 && clients.awaitWrite(victim, RECOVERS_WITHIN).isEmpty()) {
             TimeUnit.SECONDS.sleep(1);
             fault = injectAndHeal(kind);

@@ -17,7 +17,7 @@ import io.minos.scenarios.pool.RunOutcome;
 import io.minos.scenarios.pool.RunOutcome.Cancellation;
 import io.minos.scenarios.pool.RunPool;
 import io.minos.scenarios.pool.RunSource;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;

@@ -2,9 +2,10 @@ package io.minos.scenarios.maelstrom;
 
 import io.minos.format.output.Artifacts;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.FileWatch;
+import io.minos.nemesis.process.TiedProcess;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
-import io.minos.scenarios.process.TiedProcess;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -116,12 +117,7 @@ public final class TalkingProgram implements Closeable {
     /** Returns the next line as {@code parser} reads it, which throws a clause about a line that it cannot read. */
     public <T> Optional<T> next(Duration within, Function<String, T> parser) throws IOException {
         Line line;
-        try {
-            line = lines.poll(Math.max(0, within.toNanos()), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        line = Waits.get(() -> lines.poll(Math.max(0, within.toNanos()), TimeUnit.NANOSECONDS));
         if (line == null) {
             return Optional.empty();
         } else if (line.equals(END)) {
@@ -144,12 +140,7 @@ public final class TalkingProgram implements Closeable {
     }
 
     private String status() throws IOException {
-        try {
-            return process.root().waitFor(1, TimeUnit.SECONDS) ? " with exit status " + process.root().exitValue() : " its output";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return Waits.get(() -> process.root().waitFor(1, TimeUnit.SECONDS) ? " with exit status " + process.root().exitValue() : " its output");
     }
 
     public boolean isAlive() {

@@ -4,7 +4,7 @@ import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.pool.RunOutcome.Cancellation;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.checker.measure.assertion.TestTemplate;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -144,8 +145,8 @@ final class CommandLoad implements TimedLoad {
 
     /** Restarts dead nodes until all answer reads. The usual recovery would leave requests in the store's log. */
     private boolean awaitReads() throws InterruptedException {
-        long deadline = System.nanoTime() + READS_WITHIN.toNanos();
-        while (System.nanoTime() - deadline < 0) {
+        Deadline deadline = Deadline.after(READS_WITHIN);
+        while (!deadline.hasPassed()) {
             if (restartDeadNodes() && recovery.pollReads()) {
                 return true;
             }

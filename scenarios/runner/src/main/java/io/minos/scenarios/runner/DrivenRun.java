@@ -7,7 +7,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
 import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import java.io.Closeable;

@@ -6,7 +6,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.ShutdownHook;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;

@@ -13,6 +13,7 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.surge.Surges;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -241,9 +242,9 @@ final class Load implements AutoCloseable {
 
     void finish() throws InterruptedException {
         if (openLoop != null) openLoop.follow(0, List.of(), System.nanoTime());
-        long deadline = System.nanoTime() + scenario.timeout().plus(OUTSTANDING_WITHIN).toNanos();
+        Deadline deadline = Deadline.after(scenario.timeout().plus(OUTSTANDING_WITHIN));
         while (plan.underWay() > 0 && failure == null) {
-            if (System.nanoTime() > deadline) {
+            if (deadline.hasPassed()) {
                 throw new IllegalStateException(plan.underWay() + " operations never ended");
             }
             take(TimeUnit.MILLISECONDS.toNanos(100));

@@ -13,7 +13,7 @@ import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.runner.internal.RunEvent;
 import io.minos.scenarios.runner.internal.ScenarioCopy;

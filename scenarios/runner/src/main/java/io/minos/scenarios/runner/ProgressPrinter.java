@@ -3,7 +3,7 @@ package io.minos.scenarios.runner;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.logs.internal.PlainText;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -11,7 +11,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

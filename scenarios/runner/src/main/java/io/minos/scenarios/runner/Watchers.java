@@ -10,6 +10,7 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -106,8 +107,8 @@ final class Watchers implements AutoCloseable {
     void awaitRevision(ToLongFunction<String> lastRevisionOfPrefix) throws InterruptedException {
         onTheThread(this::settle, Duration.ZERO);
         Map<String, String> facts = system.facts();
-        long deadline = System.nanoTime() + WatchLimits.of(name -> facts.getOrDefault(name, "")).delay().plus(BEYOND_DELAY).toNanos();
-        while (System.nanoTime() < deadline && !watchers.stream().allMatch(watcher -> watcher.hasSeen(lastRevisionOfPrefix))) {
+        Deadline deadline = Deadline.after(WatchLimits.of(name -> facts.getOrDefault(name, "")).delay().plus(BEYOND_DELAY));
+        while (!deadline.hasPassed() && !watchers.stream().allMatch(watcher -> watcher.hasSeen(lastRevisionOfPrefix))) {
             Thread.sleep(20);
         }
     }
@@ -136,9 +137,9 @@ final class Watchers implements AutoCloseable {
         thread.shutdown();
         try {
             thread.awaitTermination(END_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-            long deadline = System.nanoTime() + END_WITHIN.toNanos();
+            Deadline deadline = Deadline.after(END_WITHIN);
             while (groups.openWatches() > 0) {
-                if (System.nanoTime() > deadline) {
+                if (deadline.hasPassed()) {
                     throw new IllegalStateException(groups.openWatches() + " watches did not end");
                 }
                 Thread.sleep(5);

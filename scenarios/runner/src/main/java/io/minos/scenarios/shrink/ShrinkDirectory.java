@@ -13,7 +13,7 @@ import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;

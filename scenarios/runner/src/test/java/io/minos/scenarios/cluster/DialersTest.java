@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -25,7 +25,7 @@ class DialersTest {
             InetSocketAddress gate = fabric.advertisedPeers("n1").getFirst();
             String child = "(exec 3<>/dev/tcp/$0/$1; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; head -n 1 <&3); true";
 
-            assertThat(Question.run(List.of("bash", "-c", child, gate.getAddress().getHostAddress(),
+            assertThat(Exec.ask(List.of("bash", "-c", child, gate.getAddress().getHostAddress(),
                     Integer.toString(gate.getPort())), Duration.ofMinutes(1)).text()).startsWith("HTTP/1.1 404");
             try (var stranger = new Socket(gate.getAddress(), gate.getPort())) {
                 stranger.setSoTimeout(60_000);

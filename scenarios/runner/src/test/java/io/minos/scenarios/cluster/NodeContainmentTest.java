@@ -3,12 +3,12 @@ package io.minos.scenarios.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.nemesis.process.Signal;
-import io.minos.scenarios.process.Pause;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class NodeContainmentTest {
 
     private void awaitTree(long pid, int sleepers) throws IOException {
         while (sleepers() < sleepers) {
-            Pause.brief();
+            Waits.sleepBriefly();
             tree = ProcessTable.now().tree(pid);
         }
     }
@@ -95,7 +95,7 @@ class NodeContainmentTest {
             harness.destroyForcibly();
 
             while (tree.stream().anyMatch(ProcFs::alive)) {
-                Pause.brief(); // until the test's time is over
+                Waits.sleepBriefly(); // until the test's time is over
             }
         } finally {
             harness.destroyForcibly();
@@ -136,7 +136,7 @@ class NodeContainmentTest {
 
         Signal.STOP.send(node.pid().orElseThrow());
         while (!tree.stream().allMatch(pid -> ProcFs.state(pid).orElseThrow() == 'T')) {
-            Pause.brief();
+            Waits.sleepBriefly();
         }
 
         assertThat(node.kill()).isEqualTo(137);

@@ -2,7 +2,7 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.process.Pause;
+import io.minos.nemesis.internal.threads.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ class NodeProcessTest {
         var node = new NodeProcess("n1", List.of("env"), Set.of("HOME"), log, (status, wanted) -> {});
         node.start();
         while (node.isAlive()) {
-            Pause.brief();
+            Waits.sleepBriefly();
         }
 
         assertThat(Files.readString(log)).contains("PATH=" + System.getenv("PATH") + "\n", "LC_MESSAGES=C\n").doesNotContain("\nHOME=");
@@ -35,7 +35,7 @@ class NodeProcessTest {
         var node = new NodeProcess("n1", List.of("echo", "cannot reach a peer"), Set.of(), log, (status, wanted) -> {});
         node.start();
         while (node.isAlive()) {
-            Pause.brief();
+            Waits.sleepBriefly();
         }
 
         assertThat(node.lastWords()).endsWith("says last: cannot reach a peer");

@@ -10,14 +10,15 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.ScenarioRun;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.runner.internal.recovery.Concurrently;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,7 +82,7 @@ class LivenessRunTest {
     @Test
     @Tag("programs")
     void no_trial_pauses_more_nodes_than_the_blast_radius_allows(@TempDir Path directory) throws Exception {
-        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
 
         assertThat(recovery("bounded", directory).reason()).endsWith("a bare majority that committed a write");
         assertThat(directory.resolve("run/history.jsonl")).content().contains("\"paused\":[\"")
@@ -92,7 +93,7 @@ class LivenessRunTest {
     @Test
     @Tag("programs")
     void each_member_must_show_that_it_has_recovered(@TempDir Path directory) throws Exception {
-        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
         List<String> bugs = List.of("none", "majority", "follower", "unreadable", "none" + IN_STORM,
                 "majority" + IN_STORM);
         Map<String, String> results = new ConcurrentHashMap<>();
@@ -125,7 +126,7 @@ class LivenessRunTest {
     @CsvSource({"unbounded-queue, INVALID, the memory of n1 grew", "bounded-queue, VALID, no node outgrew its bound"})
     void a_leader_may_queue_only_so_much_for_a_stalled_follower(String bug, Verdict expected, String reason,
             @TempDir Path directory) throws Exception {
-        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
         copyStoreTo(directory);
         Files.writeString(directory.resolve("backlog.yaml"), "resources: {backlog: 4MiB}");
         Path file = Files.writeString(directory.resolve("stall.yaml"), """
@@ -151,7 +152,7 @@ class LivenessRunTest {
     @Test
     @Tag("programs")
     void a_leak_is_reported_with_the_stacks(@TempDir Path directory) throws Exception {
-        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
         copyStoreTo(directory);
         Path file = Files.writeString(directory.resolve("leak.yaml"), """
                 name: leak

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.ScenarioRun;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +24,8 @@ class ShortMemoryRunTest {
     @CsvSource({"rename, VALID", "in-place, INVALID"})
     void a_node_that_the_kernel_kills_must_recover_with_its_data(String mode, Verdict expected, @TempDir Path directory)
             throws Exception {
-        assumeTrue(Question.ask(List.of("sh", "-c", "command -v python3 && cd /sys/fs/cgroup && { [ -w memory/tasks ]"
-                + " || { [ -w cgroup.procs ] && grep -qw memory cgroup.subtree_control; }; }"), 60).succeeded(),
+        assumeTrue(Exec.ask(List.of("sh", "-c", "command -v python3 && cd /sys/fs/cgroup && { [ -w memory/tasks ]"
+                + " || { [ -w cgroup.procs ] && grep -qw memory cgroup.subtree_control; }; }"), Duration.ofSeconds(60)).succeeded(),
                 "it needs python3, and root to make memory cgroups");
         Path file = Manual.ROOT.resolve("scenarios/src/test/testdata/memory/store.yaml");
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.LogStore;
@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +116,7 @@ public class ClusterShapesTest {
     }
 
     private static void assumePython() {
-        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
     }
 
     @ParameterizedTest
@@ -139,7 +140,7 @@ public class ClusterShapesTest {
                 import sqlite3, sys
                 print(sqlite3.connect(sys.path[0] + "/db", isolation_level=None).execute(sys.argv[1]).fetchall())
                 """);
-        UnaryOperator<String> query = text -> Question.ask(List.of("python3", sql.toString(), text), 60).text();
+        UnaryOperator<String> query = text -> Exec.ask(List.of("python3", sql.toString(), text), Duration.ofSeconds(60)).text();
         assertThat(query.apply("CREATE TABLE kv (k PRIMARY KEY, v)")).isEqualToIgnoringNewLines("[]");
         assertThat(query.apply("INSERT INTO kv VALUES ('r/0', 'theirs')")).isEqualToIgnoringNewLines("[]");
         try (ServerSocket one = listener(); ServerSocket other = listener()) {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +32,7 @@ class HttpStoreTest {
     @ParameterizedTest
     @CsvSource({"http-store.yaml, 6s, VALID", "stale.yaml, 3s, INVALID"})
     void it_is_judged(String scenario, String time, Verdict verdict) {
-        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
         var out = new StringWriter();
 
         int exit = Cli.execute(new String[] {"run", Manual.ROOT.resolve("examples/http-store").resolve(scenario).toString(), "--time-limit", time,
@@ -66,7 +66,7 @@ class HttpStoreTest {
     }
 
     private String run(Verdict expected, String yaml) throws IOException {
-        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
         String example = Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
         Path scenario = Files.writeString(directory.resolve("store.yaml"),
                 "name: store\nworkloads: [{kind: register}]\nconcurrency: 3\nrate: 50\nduration: 2s\n" + yaml.replace("EXAMPLE", example));

@@ -1,4 +1,4 @@
-/** Processes that are started, and end, with everything that comes of them. */
+/** The end of Minos's own process. */
 @NullMarked
 package io.minos.scenarios.process;
 

@@ -2,6 +2,7 @@ package io.minos.scenarios.store;
 
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import java.net.InetAddress;
@@ -106,7 +107,7 @@ final class BlockingConnections<C> implements AutoCloseable {
                     response.completeExceptionally(e);
                 }
             });
-            long deadlineNanos = System.nanoTime() + timeout.toNanos();
+            Deadline deadline = Deadline.after(timeout);
             // Callers may block in what follows, and the JDK has only one thread for all timeouts.
             return response.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).handleAsync((value, thrown) -> {
                 if (thrown == null || thrown instanceof RefusedException) {
@@ -125,7 +126,7 @@ final class BlockingConnections<C> implements AutoCloseable {
                     CompletableFuture.delayedExecutor(LATE_LOGIN_SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
                             .execute(() -> running.cancel(true));
                 }
-                return Outcome.of(System.nanoTime() - deadlineNanos >= 0 && thrown instanceof TimeoutException
+                return Outcome.of(deadline.hasPassed() && thrown instanceof TimeoutException
                         ? new CallError(TIMEOUT, !wasOpen, "no response within " + timeout.toMillis() + " ms")
                         : error(thrown, !wasOpen));
             }, BlockingConnections.this::inBackground);

@@ -2,7 +2,7 @@ package io.minos.scenarios.store;
 
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ public final class Executables {
 
     /** Returns what a program prints within 5 s for one argument, such as {@code --version}; empty if it is missing. */
     public static String output(Path program, String argument) {
-        return Question.answer(List.of(program.toString()), argument);
+        return Exec.answer(List.of(program.toString()), argument);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.detection;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.reports.Reports;
 import io.minos.scenarios.bench.internal.BenchProcess;
 import io.minos.scenarios.files.FileTrees;
@@ -108,10 +109,10 @@ final class HuntSession {
             return Optional.empty();
         }
         Path run = directory.root().resolve(ledger.runs().get(ledger.runs().size() - 1).directory());
-        long deadline = System.nanoTime() + timeouts.grace().toNanos();
+        Deadline deadline = Deadline.after(timeouts.grace());
         boolean hasEnded = false;
         while (!hasEnded && ledger.judgedMillis() == ledger.huntedMillis() && !Files.exists(run.resolve(Reports.HTML))
-                && System.nanoTime() < deadline) {
+                && !deadline.hasPassed()) {
             hasEnded = process.awaitEnd(timeouts.poll());
         }
         // A fixed scenario that has given its result is not played again.

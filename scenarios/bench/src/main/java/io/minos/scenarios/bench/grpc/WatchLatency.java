@@ -12,6 +12,7 @@ import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchGrpc;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.bench.Round;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -73,8 +74,8 @@ final class WatchLatency {
 
     /** An event that never comes is an error as much as a put that fails. */
     private void awaitEvents(long puts) throws InterruptedException {
-        long deadline = System.nanoTime() + LAST_EVENT_WITHIN.toNanos();
-        while (latencies.getTotalCount() + errors.get() < puts && System.nanoTime() < deadline) {
+        Deadline deadline = Deadline.after(LAST_EVENT_WITHIN);
+        while (latencies.getTotalCount() + errors.get() < puts && !deadline.hasPassed()) {
             TimeUnit.MILLISECONDS.sleep(1);
         }
         long missing = puts - latencies.getTotalCount() - errors.get();

@@ -2,8 +2,8 @@ package io.minos.scenarios.assertion.internal;
 
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.process.TiedProcess;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.process.TiedProcess;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

@@ -17,12 +17,12 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.LeaderQuery;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.internal.StoreLeaders;
 import io.minos.scenarios.plan.Place;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -164,13 +164,13 @@ public final class PlugInCluster extends GuestCluster {
     public synchronized void start(Recorder recorder, ProcessIds ids) throws IOException {
         entered = true;
         journal = (node, client, operation) -> new RecordedStore(recorder, client, node).perform(ids.next(), operation);
-        long endNanos = System.nanoTime() + SERVES_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(SERVES_WITHIN);
         List<String> waiting = new ArrayList<>(nodes());
         waiting.removeIf(node -> !left && store.serves(node));
         // A replica that was asked before the primary gets a second turn, however long the setup took.
-        for (int attempts = 1; !waiting.isEmpty() && !left && (attempts == 1 || System.nanoTime() - endNanos < 0)
+        for (int attempts = 1; !waiting.isEmpty() && !left && (attempts == 1 || !deadline.hasPassed())
                 && (nodes().size() > 1 || attempts < ATTEMPTS_ON_ONE_NODE); attempts++) {
-            Pause.millis(500);
+            Waits.sleep(500);
             waiting.removeIf(store::serves);
         }
         if (!waiting.isEmpty()) {
@@ -274,7 +274,7 @@ public final class PlugInCluster extends GuestCluster {
     /** A fault may just have been healed, so this keeps trying for a while. */
     @Override
     public synchronized Optional<String> leave() {
-        long endNanos = System.nanoTime() + LEFT_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(LEFT_WITHIN);
         Map<String, String> errors = new TreeMap<>();
         for (int attempt = 0; hasWritten() && !left; attempt++) {
             String node = nodes().get(attempt % nodes().size());
@@ -284,7 +284,7 @@ public final class PlugInCluster extends GuestCluster {
                         + errors.values().stream().distinct().collect(Collectors.joining("; "));
             });
             // A node that hangs must not use up the turn of the one that can delete.
-            boolean late = System.nanoTime() - endNanos > 0 && errors.size() == nodes().size();
+            boolean late = deadline.hasPassed() && errors.size() == nodes().size();
             left = remains.isEmpty() || late || !Deadline.pause(250);
         }
         left = true;

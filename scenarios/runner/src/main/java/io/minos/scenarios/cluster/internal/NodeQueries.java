@@ -1,7 +1,8 @@
 package io.minos.scenarios.cluster.internal;
 
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Placeholders;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.internal.NodeQuery;
 import java.io.ByteArrayOutputStream;
@@ -99,7 +100,7 @@ final class NodeQueries {
         node.host().run("kill -s \"$1\" \"$2\"", signal, pid);
         long size = before;
         for (int waited = 0; waited < TIMEOUT_MILLIS; waited += QUIET_MILLIS) {
-            Pause.millis(QUIET_MILLIS);
+            Waits.sleep(QUIET_MILLIS);
             if (size > before && size == Files.size(node.log())) break;
             size = Files.size(node.log());
         }
@@ -110,10 +111,10 @@ final class NodeQueries {
     }
 
     private static String read(InputStream in) throws IOException {
-        long deadline = System.nanoTime() + COMMAND_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(COMMAND_WITHIN);
         var text = new ByteArrayOutputStream();
         byte[] buffer = new byte[1 << 16];
-        while (text.size() < BYTES_MAX && System.nanoTime() - deadline < 0) {
+        while (text.size() < BYTES_MAX && !deadline.hasPassed()) {
             int count = in.read(buffer);
             if (count < 0) break;
             text.write(buffer, 0, count);

@@ -1,7 +1,7 @@
 package io.minos.scenarios.console.internal;
 
-import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.GracePeriod;
+import io.minos.scenarios.process.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Supplier;

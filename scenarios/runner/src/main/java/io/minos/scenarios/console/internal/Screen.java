@@ -4,7 +4,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.logs.internal.PlainText;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.ShutdownHook;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

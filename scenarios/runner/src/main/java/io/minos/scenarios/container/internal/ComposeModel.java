@@ -54,8 +54,8 @@ record ComposeModel(ComposeSection section, JsonNode root, Map<String, ComposeSe
         section.profiles().forEach(profile -> words.add("--profile=" + profile));
         words.add("config");
         try {
-            return ContainerEngine.complete("compose config", ContainerEngine.joined(words, options),
-                    section.variables(), "", ContainerEngine.WITHIN);
+            return ContainerEngine.client("compose config", ContainerEngine.joined(words, options))
+                    .with(section.variables()).output();
         } catch (IOException e) {
             throw section.refusal(String.valueOf(e.getMessage()));
         }

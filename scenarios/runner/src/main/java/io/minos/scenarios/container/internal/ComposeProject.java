@@ -5,13 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.InetSocket;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.scenarios.files.Sha256;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.ShutdownHook;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -115,12 +116,7 @@ public final class ComposeProject implements Closeable {
     }
 
     private void create(ComposeProgram program, Optional<ContainerDisks.Request> request) throws IOException {
-        try {
-            hasTurn = stack.model.fixedSubnet().isPresent() && FIXED_SUBNET.tryAcquire(10, TimeUnit.MINUTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        hasTurn = Waits.get(() -> stack.model.fixedSubnet().isPresent() && FIXED_SUBNET.tryAcquire(10, TimeUnit.MINUTES));
         Path copies = Files.createDirectory(copies(name),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         var writer = new ProjectModel(program, name, copies);
@@ -299,8 +295,8 @@ public final class ComposeProject implements Closeable {
     public void stop(String service, String container, int seconds) throws IOException {
         JsonNode stated = service(service).definition().path("stop_grace_period");
         long grace = stated.isTextual() ? ComposeService.duration(stated).toSeconds() : Math.min(seconds, STOP_SECONDS);
-        ContainerEngine.complete("the stop of " + service, engine().words("stop", "-t", Long.toString(grace), container),
-                Map.of(), "", ContainerEngine.WITHIN.plusSeconds(grace));
+        ContainerEngine.client("the stop of " + service, engine().words("stop", "-t", Long.toString(grace), container))
+                .within(ContainerEngine.WITHIN.plusSeconds(grace)).output();
     }
 
     /** Returns where the engine keeps the service's data; a path that does not exist if no one volume has it. */
@@ -342,8 +338,8 @@ public final class ComposeProject implements Closeable {
     }
 
     private void remove(String project) throws IOException {
-        ContainerEngine.complete("the removal of " + project, ContainerEngine.joined(
-                List.of("sh", "-c", REMOVE, "minos"), removal(project)), Map.of(), "", ContainerEngine.WITHIN);
+        ContainerEngine.client("the removal of " + project, ContainerEngine.joined(
+                List.of("sh", "-c", REMOVE, "minos"), removal(project))).output();
     }
 
     /** Leaves it to the caller to close the project when the JVM shuts down, after it has ended the nodes. */

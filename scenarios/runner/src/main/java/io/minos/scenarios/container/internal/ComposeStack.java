@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.network.NamespacePrivileges;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.files.Sha256;
-import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -176,7 +176,7 @@ final class ComposeStack {
     /** Returns what a program of the service's image prints for {@code --version}; empty if it has no such program. */
     String askVersion(ComposeService service, String program) {
         return outputs.computeIfAbsent(engine.words("run", "--rm", "--network=none", "--entrypoint=" + program,
-                imageId(service), "--version"), words -> Optional.of(Question.ask(words, 60))
-                        .filter(Question.Said::succeeded).map(Question.Said::text).orElse(""));
+                imageId(service), "--version"), words -> Optional.of(Exec.ask(words, Duration.ofSeconds(60)))
+                        .filter(Exec.Result::succeeded).map(Exec.Result::text).orElse(""));
     }
 }

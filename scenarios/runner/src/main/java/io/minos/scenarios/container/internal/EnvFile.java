@@ -14,9 +14,9 @@ final class EnvFile {
         ObjectNode model = ContainerEngine.JSON.createObjectNode();
         model.putObject("services").putObject("reader").put("image", "none")
                 .put("env_file", section.files().get(0).resolveSibling(".env").toString().replace("$", "$$"));
-        String resolved = ContainerEngine.complete("compose config", ContainerEngine.joined(engine.compose(),
-                "--env-file=/dev/null", "--project-name=minos", "--file=-", "config", "--format=json"),
-                section.variables(), model.toString(), ContainerEngine.WITHIN);
+        String resolved = ContainerEngine.client("compose config", ContainerEngine.joined(engine.compose(),
+                "--env-file=/dev/null", "--project-name=minos", "--file=-", "config", "--format=json"))
+                .with(section.variables()).reading(model.toString()).output();
         return ContainerEngine.JSON.readTree(resolved).at("/services/reader/environment").properties().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, variable -> ComposeService.text(variable.getValue())));
     }

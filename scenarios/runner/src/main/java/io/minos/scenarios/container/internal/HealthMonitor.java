@@ -1,6 +1,6 @@
 package io.minos.scenarios.container.internal;
 
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -38,7 +38,7 @@ public final class HealthMonitor {
         try {
             while (!life.waitFor(nextProbeAge().toNanos() - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS)) {
                 Duration began = Duration.ofNanos(System.nanoTime() - startNanos);
-                Question.Ended probe = Question.run(words, check.timeout().plus(CLIENT_START));
+                Exec.Result probe = Exec.ask(words, check.timeout().plus(CLIENT_START));
                 if (life.isAlive()) {
                     observe(probe, began, Duration.ofNanos(System.nanoTime() - startNanos));
                 }
@@ -49,7 +49,7 @@ public final class HealthMonitor {
     }
 
     /** Takes the result of a probe, which began and ended at these ages of the container. */
-    synchronized void observe(Question.Ended probe, Duration began, Duration ended) {
+    synchronized void observe(Exec.Result probe, Duration began, Duration ended) {
         if (probe.status().equals(OptionalInt.of(0))) {
             failures = 0;
             status = Status.HEALTHY;

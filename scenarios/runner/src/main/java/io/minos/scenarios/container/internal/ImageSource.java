@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -77,7 +76,7 @@ record ImageSource(ContainerEngine engine, ContainerEngine runner) {
         String pipe = "\"${@:2:$1}\" | \"${@:$1+2}\" load --quiet";
         List<String> words = Stream.of(List.of("bash", "-o", "pipefail", "-c", pipe, "minos", "" + save.size()), save,
                 runner.command()).flatMap(List::stream).toList();
-        String said = ContainerEngine.complete("the copy of an image", words, Map.of(), "", COPY_WITHIN);
+        String said = ContainerEngine.client("the copy of an image", words).within(COPY_WITHIN).output();
         Matcher loaded = LOADED.matcher(said);
         if (!loaded.find()) {
             throw new IOException("docker load named no image: " + said);

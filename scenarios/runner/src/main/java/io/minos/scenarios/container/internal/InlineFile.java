@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Map;
 
 /**
  * A secret or a config whose content is in the Compose file or in a variable. Compose copies such a file into the
@@ -17,9 +16,8 @@ record InlineFile(String target, String content, JsonNode use) {
     private static final int CHECKSUM_BYTE = 148;
 
     void copyInto(ContainerEngine engine, String container) throws IOException {
-        ContainerEngine.complete("the copy of " + target, engine.words("cp",
-                "--archive=" + (use.has("uid") || use.has("gid")), "-", container + ":/"), Map.of(), archive(),
-                ContainerEngine.WITHIN);
+        ContainerEngine.client("the copy of " + target, engine.words("cp",
+                "--archive=" + (use.has("uid") || use.has("gid")), "-", container + ":/")).reading(archive()).output();
     }
 
     /** Returns a tar archive in the format pax, whose extended header allows a path of any length. */

@@ -1,7 +1,7 @@
 package io.minos.scenarios.container.internal;
 
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.InetSocket;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.Closeable;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class TrialStart {
             if (System.nanoTime() - changed > (areReady ? SETTLED : GIVEN_UP).toNanos()) {
                 return;
             }
-            Pause.millis(200);
+            Waits.sleep(200);
         }
     }
 

@@ -3,7 +3,7 @@ package io.minos.scenarios.job.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
@@ -81,7 +81,7 @@ final class ChaosResource {
     }
 
     static String askKubectl(String path) throws IOException {
-        return Commands.run(List.of("kubectl", "get", "--raw", path), Duration.ofSeconds(30));
+        return Exec.of("kubectl", "get", "--raw", path).within(Duration.ofSeconds(30)).output();
     }
 
     /**

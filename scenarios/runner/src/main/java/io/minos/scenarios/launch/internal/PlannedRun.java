@@ -10,7 +10,7 @@ import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;

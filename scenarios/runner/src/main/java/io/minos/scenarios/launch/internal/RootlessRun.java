@@ -12,7 +12,7 @@ import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;

@@ -24,7 +24,7 @@ import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.pool.PooledRun;
 import io.minos.scenarios.pool.RunOutcome;
 import io.minos.scenarios.pool.RunPool;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.suite.Suite;

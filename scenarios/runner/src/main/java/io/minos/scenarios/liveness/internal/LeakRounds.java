@@ -8,6 +8,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.internal.NodeResources;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,8 +54,8 @@ public final class LeakRounds {
     /** Returns the least value of each figure, once none falls any more. */
     private Map<String, ResourceSample.OfNode> measureSettled() throws InterruptedException {
         Map<String, ResourceSample.OfNode> least = Map.of();
-        long deadline = System.nanoTime() + SETTLE_WITHIN.toNanos();
-        while (System.nanoTime() - deadline < 0) {
+        Deadline deadline = Deadline.after(SETTLE_WITHIN);
+        while (!deadline.hasPassed()) {
             Thread.sleep(SETTLE_MILLIS);
             Map<String, ResourceSample.OfNode> next = measure();
             least.forEach((name, earlier) -> next.merge(name, earlier, LeakRounds::least));

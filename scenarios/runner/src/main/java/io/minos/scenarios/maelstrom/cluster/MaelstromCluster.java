@@ -17,6 +17,7 @@ import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
@@ -37,7 +38,6 @@ import io.minos.scenarios.maelstrom.network.NodeProgram;
 import io.minos.scenarios.maelstrom.network.Services;
 import io.minos.scenarios.maelstrom.network.Traffic;
 import io.minos.scenarios.maelstrom.workload.Workload;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.store.Executables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -247,7 +247,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     public boolean answers(String node, Duration deadline) {
         long endNanos = System.nanoTime() + deadline.toNanos();
         try {
-            for (OptionalLong pid = pid(node); pid.isPresent() && System.nanoTime() - endNanos < 0; Pause.brief()) {
+            for (OptionalLong pid = pid(node); pid.isPresent() && System.nanoTime() - endNanos < 0; Waits.sleepBriefly()) {
                 if (HostProcess.of(Host.HERE, pid.getAsLong()).states().matches("[^TZX].*")) {
                     return true;
                 }

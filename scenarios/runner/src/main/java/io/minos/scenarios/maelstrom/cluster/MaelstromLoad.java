@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Recorder;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.maelstrom.run.Journal;
 import io.minos.scenarios.maelstrom.workload.FinalReader;
@@ -118,13 +119,13 @@ final class MaelstromLoad implements TimedLoad {
         }
         Set<String> responded = ConcurrentHashMap.newKeySet();
         Set<String> served = ConcurrentHashMap.newKeySet();
-        long endNanos = System.nanoTime() + recovery.multipliedBy(2).toNanos();
+        Deadline deadline = Deadline.after(recovery.multipliedBy(2));
         withClients(cluster.nodes(), client -> () -> {
             do {
                 Event.Type outcome = client.probe();
                 if (outcome != Event.Type.INFO) responded.add(client.node());
                 if (outcome == Event.Type.OK) served.add(client.node());
-            } while ((served.isEmpty() || !responded.contains(client.node())) && endNanos - System.nanoTime() > 0);
+            } while ((served.isEmpty() || !responded.contains(client.node())) && !deadline.hasPassed());
         }).await();
         return !served.isEmpty() && responded.size() == cluster.nodes().size();
     }

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.format.Quantities;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param field which of these it was, or an operator action such as {@code operators.snapshot}
  */
-record CommandResult(String field, Duration limit, Question.Ended ended) {
+record CommandResult(String field, Duration limit, Exec.Result ended) {
     private static final int LINE_MAX = 300;
     private static final int LINES_MAX = 5;
     private static final Pattern COLOR = Pattern.compile("\\e\\[[\\d;]*m");
@@ -26,7 +26,7 @@ record CommandResult(String field, Duration limit, Question.Ended ended) {
     /** Runs the command on this machine, for at most the time that the scenario gives it. */
     static CommandResult run(Programs programs, String field, Template command, Map<String, List<String>> values) {
         Duration limit = programs.timeout(section(field));
-        return new CommandResult(field, limit, Question.run(programs.commandOf(command, values), limit));
+        return new CommandResult(field, limit, Exec.ask(programs.commandOf(command, values), limit));
     }
 
     private static String section(String field) {

@@ -4,7 +4,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.format.output.Artifacts;
 import io.minos.format.output.Secrets;
 import io.minos.nemesis.network.DirectAccess;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.Backends;
@@ -161,7 +161,7 @@ final class NodeCommands {
     Optional<Boolean> isReady(NodePlace node, Duration within) {
         Duration limit = within.plus(readyTimes.getOrDefault(node.name(), Duration.ZERO).multipliedBy(2));
         return readyCommand(node).map(ready -> programs.commandOf(ready, values(node)))
-                .map(command -> direct.get().during(() -> Question.run(command, limit)).status().orElse(1) == 0);
+                .map(command -> direct.get().during(() -> Exec.ask(command, limit)).status().orElse(1) == 0);
     }
 
     /** Tries the leader command when the last node serves: one that never works would misdirect every fault. */

@@ -26,7 +26,7 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.pool.RunPool;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;

@@ -10,6 +10,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.format.output.Artifacts;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.crash.DiskJournal;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
@@ -22,7 +23,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -141,10 +142,10 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
     }
 
     private BooleanSupplier seemsStuck(Duration patience) {
-        long endNanos = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         Map<String, Integer> exitsBefore = cluster.capabilities().names().stream()
                 .collect(Collectors.toMap(node -> node, node -> cluster.crashesNanos(node).size()));
-        return () -> System.nanoTime() - endNanos > 0 || exitsBefore.entrySet().stream().anyMatch(node ->
+        return () -> deadline.hasPassed() || exitsBefore.entrySet().stream().anyMatch(node ->
                 cluster.crashesNanos(node.getKey()).size() - node.getValue() >= EXITS_OF_STUCK_NODE);
     }
 

@@ -3,7 +3,7 @@ package io.minos.scenarios.sweep.internal;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.minos.checker.history.CustomJson;
 import io.minos.checker.history.Event;
 import io.minos.checker.workload.HistoryChecker;
 import io.minos.format.output.Artifacts;
-import io.minos.scenarios.process.TiedProcess;
+import io.minos.nemesis.process.TiedProcess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

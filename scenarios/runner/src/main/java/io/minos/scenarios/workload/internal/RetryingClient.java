@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
+import io.minos.nemesis.internal.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ public final class RetryingClient implements AutoCloseable {
 
     /** Returns the response, or nothing if the node has not answered in time. */
     Optional<Action> send(Action request) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         do {
             if (store == null) {
                 store = connect.get();
@@ -38,7 +39,7 @@ public final class RetryingClient implements AutoCloseable {
             if (answer.isPresent()) return answer.map(Answer::told);
             close();
             Thread.sleep(REST_MILLIS);
-        } while (System.nanoTime() - deadline < 0);
+        } while (!deadline.hasPassed());
         return Optional.empty();
     }
 

@@ -9,8 +9,8 @@ import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.measure.logs.ThreadDump;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.DefaultSignals;
+import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.Host;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,7 +54,7 @@ class StackDumpTest {
 
     @Test
     void a_go_program_is_ended_only_if_it_may_be_and_its_log_shows_no_crash() throws IOException {
-        assumeTrue(Question.ask(List.of("go", "version"), 60).succeeded(), "there is no go here");
+        assumeTrue(Exec.ask(List.of("go", "version"), Duration.ofSeconds(60)).succeeded(), "there is no go here");
         Process go = start("gofmt", directory.resolve("missing.go").toString(), "/dev/stdin");
         try {
             assertThat(dump(go.pid(), false)).contains("Threads of process").doesNotContain("goroutine");

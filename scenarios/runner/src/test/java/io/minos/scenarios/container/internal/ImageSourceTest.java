@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -15,6 +15,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +44,7 @@ class ImageSourceTest {
     void listen() throws IOException {
         socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(directory.resolve("sock")));
-        assumeTrue(Question.ask(List.of("curl", "--version"), 60).succeeded(), "there is no curl here");
+        assumeTrue(Exec.ask(List.of("curl", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no curl here");
     }
 
     @AfterEach

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class ServiceLifeTest {
         List<String> seen = new ArrayList<>();
         for (String status : statuses.split(" ", -1)) {
             Duration age = monitor.nextProbeAge();
-            monitor.observe(new Question.Ended("", OptionalInt.of(Integer.parseInt(status))), age, age);
+            monitor.observe(new Exec.Result("", "", OptionalInt.of(Integer.parseInt(status))), age, age);
             seen.add(age.toSeconds() + " " + monitor.status());
         }
 

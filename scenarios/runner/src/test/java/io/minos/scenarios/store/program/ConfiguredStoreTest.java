@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.launch.internal.DrawnRuns;
 import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Programs;
@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,8 +102,8 @@ class ConfiguredStoreTest {
 
         assertThat(programs.name()).isEqualTo("kv");
         assertThat(start(saved, "n1")).endsWith("echo", value, "always", "--cache=9");
-        assertThat(Question.ask(programs.adapter().words(), 30).text()).isEqualTo(value);
-        assertThat(Question.ask(List.of("sh", "-c", saved.faults().get(0).value("inject", String.class)), 30).text())
+        assertThat(Exec.ask(programs.adapter().words(), Duration.ofSeconds(30)).text()).isEqualTo(value);
+        assertThat(Exec.ask(List.of("sh", "-c", saved.faults().get(0).value("inject", String.class)), Duration.ofSeconds(30)).text())
                 .isEqualTo(value);
     }
 

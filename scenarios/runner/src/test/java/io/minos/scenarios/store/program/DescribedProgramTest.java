@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
@@ -61,16 +61,16 @@ class DescribedProgramTest {
     /** Runs the start command of n2, and returns what it prints after the line that logs it. */
     private List<String> started(String cluster) throws IOException {
         List<String> command = described(cluster).command(place(2), Map.of());
-        return Question.run(command, Duration.ofSeconds(60)).text().lines().skip(1).toList();
+        return Exec.ask(command, Duration.ofSeconds(60)).text().lines().skip(1).toList();
     }
 
     @Test
     void the_logged_start_command_gives_a_shell_the_same_arguments() throws IOException {
         List<String> command = described("start: printf <%s> '' {data} {name}").command(place(2), Map.of());
-        String logged = Question.run(command, Duration.ofSeconds(60)).text().lines().findFirst().orElseThrow();
+        String logged = Exec.ask(command, Duration.ofSeconds(60)).text().lines().findFirst().orElseThrow();
 
         assertThat(logged).startsWith("+ printf ").endsWith(" n2");
-        assertThat(Question.run(List.of("sh", "-c", logged.substring(2)), Duration.ofSeconds(60)).text().strip())
+        assertThat(Exec.ask(List.of("sh", "-c", logged.substring(2)), Duration.ofSeconds(60)).text().strip())
                 .isEqualTo("<><" + directory.resolve(AWKWARD) + "><n2>");
     }
 
@@ -171,7 +171,7 @@ class DescribedProgramTest {
                 .isEqualTo(Optional.ofNullable(leader));
     }
 
-    private LeaderCommand leaderCommand(Function<String, Question.Ended> answers) {
+    private LeaderCommand leaderCommand(Function<String, Exec.Result> answers) {
         return new LeaderCommand(() -> List.of(place(1), place(2), place(3)), node -> true,
                 node -> new CommandResult("leader", Duration.ofSeconds(2), answers.apply(node.name())));
     }
@@ -179,9 +179,9 @@ class DescribedProgramTest {
     @Test
     void the_leader_is_the_node_that_most_name_and_a_failure_says_what_to_change() {
         LeaderCommand split = leaderCommand(node ->
-                new Question.Ended("a warning\n" + (node.equals("n1") ? "n1" : "n3"), OptionalInt.of(0)));
-        LeaderCommand slow = leaderCommand(node -> new Question.Ended("", OptionalInt.empty()));
-        LeaderCommand wrong = leaderCommand(node -> new Question.Ended("kv-0\n", OptionalInt.of(0)));
+                new Exec.Result("a warning\n" + (node.equals("n1") ? "n1" : "n3"), "", OptionalInt.of(0)));
+        LeaderCommand slow = leaderCommand(node -> new Exec.Result("", "", OptionalInt.empty()));
+        LeaderCommand wrong = leaderCommand(node -> new Exec.Result("kv-0\n", "", OptionalInt.of(0)));
 
         assertThat(split.ask()).containsExactly("n3");
         assertThat(slow.ask()).isEmpty();
@@ -241,8 +241,8 @@ class DescribedProgramTest {
     @Test
     void a_sharded_store_has_the_leaders_that_most_nodes_list() {
         var command = new LeaderCommand(() -> List.of(place(1), place(2), place(3)), node -> true,
-                node -> new CommandResult("leaders", Duration.ofSeconds(2), new Question.Ended(
-                        node.name().equals("n2") ? "n1\nn2" : "10.0.0.3:100@101 0-9\nn1", OptionalInt.of(0))));
+                node -> new CommandResult("leaders", Duration.ofSeconds(2), new Exec.Result(
+                        node.name().equals("n2") ? "n1\nn2" : "10.0.0.3:100@101 0-9\nn1", "", OptionalInt.of(0))));
 
         assertThat(command.ask()).containsExactly("n1", "n3");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minos.nemesis.process.ProcFs;
-import io.minos.scenarios.process.TiedProcess;
+import io.minos.nemesis.process.TiedProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

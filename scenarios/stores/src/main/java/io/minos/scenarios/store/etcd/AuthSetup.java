@@ -5,9 +5,9 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.AuthCalls;
 import io.minos.client.operation.Operation;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.store.Journal;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,12 +49,7 @@ final class AuthSetup {
             } else if (System.nanoTime() - deadline > 0) {
                 throw new IOException("cannot turn authentication on: " + step + " failed with " + problem.get());
             }
-            try {
-                Thread.sleep(REST_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while authentication was turned on");
-            }
+            Waits.sleep(REST_MILLIS);
         }
     }
 }

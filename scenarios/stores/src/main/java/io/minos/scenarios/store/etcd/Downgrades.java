@@ -23,9 +23,9 @@ record Downgrades(EtcdNodes nodes) {
         if (error.isPresent()) {
             throw new IOException("the downgrade to " + lower + " was not enabled: " + error.get());
         }
-        long endNanos = System.nanoTime() + LOWERED_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(LOWERED_WITHIN);
         while (!member.status().page("/version").join().contains("\"etcdcluster\":\"" + lower + ".")) {
-            if (System.nanoTime() - endNanos > 0 || !Deadline.pause(POLL_MILLIS)) {
+            if (deadline.hasPassed() || !Deadline.pause(POLL_MILLIS)) {
                 throw new IOException("the downgrade is enabled, but the cluster does not work as " + lower);
             }
         }
@@ -34,14 +34,14 @@ record Downgrades(EtcdNodes nodes) {
 
     /** etcd answers a cancellation with OK even if it has failed, so a status must show that none goes on. */
     void cancel() throws IOException {
-        long endNanos = System.nanoTime() + CANCELED_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(CANCELED_WITHIN);
         do {
             for (Member member : nodes.running().toList()) {
-                if (System.nanoTime() - endNanos < 0 && nodes.serves(member.name()) && cancelsAt(member)) {
+                if (!deadline.hasPassed() && nodes.serves(member.name()) && cancelsAt(member)) {
                     return;
                 }
             }
-        } while (System.nanoTime() - endNanos < 0 && Deadline.pause(POLL_MILLIS));
+        } while (!deadline.hasPassed() && Deadline.pause(POLL_MILLIS));
         throw new IOException("no member canceled the downgrade within " + CANCELED_WITHIN.toSeconds() + " s");
     }
 

@@ -2,7 +2,7 @@ package io.minos.scenarios.store.etcd;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.network.Namespaces;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.internal.FileCache;
@@ -104,7 +104,7 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     /** From {@code etcd --version}; empty when it does not say within 5 s. */
     @Override
     public String version() {
-        return VERSIONS.get(executable, () -> Question.answer(command(), "--version").lines()
+        return VERSIONS.get(executable, () -> Exec.answer(command(), "--version").lines()
                 .filter(line -> line.startsWith("etcd Version:")).findFirst().map(line -> line.substring(13).strip()))
                 .orElse("");
     }
@@ -130,7 +130,7 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
 
     /** Returns whether it has a flag of exactly this name. */
     private boolean has(String flag) {
-        return FLAGS.computeIfAbsent(executable, path -> FLAG.matcher(Question.answer(command(), "--help")).results()
+        return FLAGS.computeIfAbsent(executable, path -> FLAG.matcher(Exec.answer(command(), "--help")).results()
                 .map(found -> found.group(1)).collect(Collectors.toSet())).contains(flag);
     }
 }

@@ -5,7 +5,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.fault.Membership;
-import io.minos.scenarios.process.Pause;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.store.Journal;
 import java.io.IOException;
 import java.util.List;
@@ -88,7 +88,7 @@ final class MemberChanges implements Membership {
                 }
                 problem = (members.isPresent() ? ask(asked.get(), change) : list).problem().map(Object::toString).orElse(problem);
             }
-            Pause.millis(REST_MILLIS);
+            Waits.sleep(REST_MILLIS);
         }
         throw new IOException(change.asked().says() + " did not complete within " + timeout.expired().toSeconds() + " s: " + problem);
     }

@@ -9,7 +9,8 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.DeleteRangeRequest;
-import io.minos.scenarios.process.Pause;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.store.Journal;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,16 +46,16 @@ record Operator(EtcdNodes nodes, Journal journal) {
     void recoverSpace(String prefix) throws IOException {
         var ballast = ByteString.copyFromUtf8(prefix);
         var delete = DeleteRangeRequest.newBuilder().setKey(ballast).setRangeEnd(EtcdStore.prefixEnd(ballast)).build();
-        long deadline = System.nanoTime() + RECOVER_SPACE_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(RECOVER_SPACE_WITHIN);
         while (true) {
             Optional<String> problem = freeSpace(delete);
             if (problem.isEmpty()) {
                 return;
             }
-            if (System.nanoTime() > deadline) {
+            if (deadline.hasPassed()) {
                 throw new IOException("the cluster's space could not be freed: " + problem.get());
             }
-            Pause.brief();
+            Waits.sleepBriefly();
         }
     }
 

@@ -18,6 +18,7 @@ import io.minos.client.operation.WatchedStream;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.TxnResponse;
+import io.minos.nemesis.internal.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +41,8 @@ record ConditionalWrites(Endpoint endpoint, Store others, Duration timeout) impl
     }
 
     private Event.Facts write(String key, String value) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        while (System.nanoTime() - deadlineNanos < 0) {
+        Deadline deadline = Deadline.after(timeout);
+        while (!deadline.hasPassed()) {
             RangeResponse read = endpoint.call(Rpc.RANGE, KubernetesRequests.get(key)).join().orElseThrow();
             TxnResponse written = endpoint.call(Rpc.TXN, read.getKvsCount() == 0 ? KubernetesRequests.create(key, value, 0)
                     : KubernetesRequests.update(key, read.getKvs(0).getModRevision(), value, 0)).join().orElseThrow();

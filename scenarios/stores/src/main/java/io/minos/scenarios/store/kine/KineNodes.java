@@ -14,7 +14,7 @@ import io.minos.client.operation.KubernetesRequests;
 import io.minos.client.operation.Store;
 import io.minos.etcd.api.MemberListRequest;
 import io.minos.etcd.api.PutRequest;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
@@ -105,7 +105,7 @@ final class KineNodes implements StoreNodes {
     }
 
     private static boolean acceptsConnections(PostgresServer server, InetSocketAddress at, Duration within) {
-        return Question.run(List.of(server.programs().resolve("pg_isready").toString(), "-U", PostgresServer.USER,
+        return Exec.ask(List.of(server.programs().resolve("pg_isready").toString(), "-U", PostgresServer.USER,
                 "-d", "postgres", "-h", at.getAddress().getHostAddress(), "-p", Integer.toString(at.getPort())), within)
                 .status().equals(OptionalInt.of(0));
     }

@@ -4,7 +4,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
@@ -56,7 +56,7 @@ record KineProgram(Path executable, ApiSupport support, Optional<PostgresServer>
 
     @Override
     public String version() {
-        Matcher version = VERSION.matcher(Question.answer(List.of(executable.toString()), "--version"));
+        Matcher version = VERSION.matcher(Exec.answer(List.of(executable.toString()), "--version"));
         return version.find() ? version.group(1) : "";
     }
 

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.kubernetes;
 
 import io.minos.nemesis.cluster.Capability;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
@@ -40,7 +40,7 @@ public final class KubernetesKind implements StoreKind {
         Path server = Executables.find("kube-apiserver", namesBackend ? Objects.requireNonNullElse(named.group(1), "") : detail,
                 "there is no kube-apiserver on the PATH; install it (conda-forge: kubernetes-server)"
                         + " or give --target kubernetes:PATH");
-        Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
+        Matcher version = VERSION.matcher(Exec.answer(List.of(server.toString()), "--version"));
         if (!version.find()) {
             throw new IOException(server + " is not a kube-apiserver: its --version does not say so");
         }

@@ -3,6 +3,7 @@ package io.minos.scenarios.store.nats;
 import io.minos.checker.workload.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.store.PrefixWatch;
 import io.nats.client.Connection;
 import io.nats.client.ConnectionListener;
@@ -247,11 +248,7 @@ final class Bucket implements AutoCloseable {
     @Override
     public void close() {
         PrefixWatch.inBackground(() -> {
-            try {
-                connection.close();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Waits.unlessInterrupted(() -> connection.close());
         });
     }
 }

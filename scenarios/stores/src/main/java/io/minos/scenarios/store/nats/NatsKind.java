@@ -2,7 +2,7 @@ package io.minos.scenarios.store.nats;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
@@ -35,7 +35,7 @@ public final class NatsKind implements StoreKind, ImageClients {
     public StoreProgram program(String path) throws IOException {
         Path server = Executables.find("nats-server", path,
                 "there is no nats-server on the PATH; install it with " + INSTALL);
-        Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
+        Matcher version = VERSION.matcher(Exec.answer(List.of(server.toString()), "--version"));
         if (!version.find()) {
             throw new IOException(server + " is not a nats-server: its --version does not say so");
         }

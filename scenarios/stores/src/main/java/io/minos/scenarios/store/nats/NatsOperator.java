@@ -90,7 +90,7 @@ record NatsOperator(Function<String, InetSocketAddress> addresses, Supplier<Nats
 
     private static Set<String> await(JetStreamApi api, String stream, Duration within, Predicate<Set<String>> wanted)
             throws IOException {
-        long endNanos = System.nanoTime() + within.toNanos();
+        Deadline deadline = Deadline.after(within);
         // A request is lost while the stream changes its leader.
         var hasty = new JetStreamApi(api.connection(), RESPONSE_WITHIN.dividedBy(4));
         String problem;
@@ -104,7 +104,7 @@ record NatsOperator(Function<String, InetSocketAddress> addresses, Supplier<Nats
             } catch (CallFailedException e) {
                 problem = e.error().toString();
             }
-        } while (System.nanoTime() - endNanos < 0 && Deadline.pause(POLL_MILLIS));
+        } while (!deadline.hasPassed() && Deadline.pause(POLL_MILLIS));
         throw new IOException("the replicas of " + stream + " did not settle: " + problem);
     }
 

@@ -15,6 +15,7 @@ import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.store.PrefixWatch;
 import io.minos.scenarios.store.internal.OutdatedVersions;
 import io.nats.client.api.ClusterInfo;
@@ -69,12 +70,12 @@ final class NatsStore implements Store {
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         while (true) {
             try {
                 return CompletableFuture.completedFuture(Outcome.ok(answer(bucket(), operation.asked())));
             } catch (CallFailedException e) {
-                if (!e.error().name().equals(CONFLICT) || System.nanoTime() - deadlineNanos > 0) {
+                if (!e.error().name().equals(CONFLICT) || deadline.hasPassed()) {
                     return CompletableFuture.completedFuture(Outcome.of(e.error()));
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));

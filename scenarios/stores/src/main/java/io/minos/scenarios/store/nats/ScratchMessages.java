@@ -49,14 +49,14 @@ record ScratchMessages(JetStreamApi api, NatsStreams streams) {
     String expire() throws IOException {
         streams.update(api, Bucket.STREAM, Map.of("allow_msg_ttl", true));
         write(EXPIRING, new Headers().put("Nats-TTL", "1s"));
-        long endNanos = System.nanoTime() + EXPIRED_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(EXPIRED_WITHIN);
         String note = inOwnStream(last -> {
             streams.update(api, NatsStreams.SCRATCH, Map.of("max_msgs_per_subject", 2, "max_msgs", MESSAGES / 2));
             streams.update(api, NatsStreams.SCRATCH,
                     Map.of("max_msgs_per_subject", -1, "max_msgs", -1, "max_age", AGE_MAX.toNanos()));
         });
         while (remain(EXPIRING)) {
-            if (System.nanoTime() - endNanos > 0 || !Deadline.pause(POLL_MILLIS)) {
+            if (deadline.hasPassed() || !Deadline.pause(POLL_MILLIS)) {
                 throw new IOException("messages with a TTL of 1 s remain after " + EXPIRED_WITHIN.toSeconds() + " s");
             }
         }
@@ -77,9 +77,9 @@ record ScratchMessages(JetStreamApi api, NatsStreams streams) {
 
     /** Returns the last sequence number. */
     private long write(String prefix, Headers headers) {
-        long endNanos = System.nanoTime() + api.timeout().toNanos();
+        Deadline deadline = Deadline.after(api.timeout());
         long last = 0;
-        for (int i = 0; i < MESSAGES && System.nanoTime() - endNanos < 0; i++) {
+        for (int i = 0; i < MESSAGES && !deadline.hasPassed(); i++) {
             last = api.publish(prefix + i % SUBJECTS, headers, new byte[MESSAGE_BYTES]);
         }
         return last;

@@ -5,9 +5,10 @@ import io.minos.client.GrpcEndpoint;
 import io.minos.client.GrpcTransport;
 import io.minos.client.Rpc;
 import io.minos.client.operation.KubernetesRequests;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.Ports;
-import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.TiedProcess;
+import io.minos.nemesis.process.TiedProcess;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
@@ -68,14 +69,14 @@ public final class ScratchNode {
 
     private static void awaitService(Endpoint endpoint, TiedProcess node, Path log, Duration within)
             throws IOException {
-        long deadline = System.nanoTime() + within.toNanos();
+        Deadline deadline = Deadline.after(within);
         while (endpoint.call(Rpc.RANGE, KubernetesRequests.get("ready")).join().success().isEmpty()) {
             if (!node.root().isAlive()) {
                 throw new IOException("it ended with status " + node.root().exitValue() + lastLine(log));
-            } else if (System.nanoTime() - deadline > 0) {
+            } else if (deadline.hasPassed()) {
                 throw new IOException("it did not serve within " + within.toSeconds() + " s" + lastLine(log));
             }
-            Pause.brief();
+            Waits.sleepBriefly();
         }
     }
 

@@ -5,7 +5,7 @@ import io.minos.checker.workload.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.scenarios.process.Question;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -46,7 +46,7 @@ record RedisProgram(String name, Path server) implements StoreProgram, Shapes.De
 
     @Override
     public String version() {
-        Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
+        Matcher version = VERSION.matcher(Exec.answer(List.of(server.toString()), "--version"));
         return version.find() ? version.group(1) : "";
     }
 

@@ -2,9 +2,9 @@ package io.minos.scenarios.store.reference;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.installation.Version;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.SettingRange;
@@ -84,7 +84,7 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     /** All of etcd 3.4's. Another command than this Minos's own may start an older node, which lacks the one that came later. */
     @Override
     public boolean knows(String flag) {
-        return !flag.equals(CATCH_UP) || ReferenceKind.ownCommand().equals(Optional.of(command)) || HELP.computeIfAbsent(command, words -> Question.answer(words, "--help")).contains(flag);
+        return !flag.equals(CATCH_UP) || ReferenceKind.ownCommand().equals(Optional.of(command)) || HELP.computeIfAbsent(command, words -> Exec.answer(words, "--help")).contains(flag);
     }
 
     @Override
@@ -122,7 +122,7 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
         /** Without those of members that were removed or damaged, and are not replaced: the check says whose it lacks. */
         @Override
         public List<ObjectNode> raftLogs(Map<String, Path> data, Path scratch) {
-            var tool = new RaftLogs(command, scratch);
+            var tool = new RaftLogs(command);
             // Each takes a JVM's start, so they are read side by side.
             return data.entrySet().stream()
                     .gather(Gatherers.mapConcurrent(Runtime.getRuntime().availableProcessors(),

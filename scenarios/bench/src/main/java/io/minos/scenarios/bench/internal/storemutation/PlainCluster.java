@@ -1,5 +1,6 @@
 package io.minos.scenarios.bench.internal.storemutation;
 
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.bench.internal.BenchProcess;
 import io.minos.scenarios.bench.internal.plainstore.JsonSocket;
 import io.minos.scenarios.bench.internal.plainstore.PlainServer;
@@ -56,8 +57,8 @@ final class PlainCluster implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", classPath, PlainServer.class.getName(), id,
                 directory.resolve("n" + id).toString(), HOST, "0", "0", HOST, primaryPort), Map.of(), log, START_MAX);
         nodes.add(node);
-        long deadline = System.nanoTime() + START_MAX.toNanos();
-        while (!node.process().waitFor(10, TimeUnit.MILLISECONDS) && System.nanoTime() < deadline) {
+        Deadline deadline = Deadline.after(START_MAX);
+        while (!node.process().waitFor(10, TimeUnit.MILLISECONDS) && !deadline.hasPassed()) {
             Matcher listening = LISTENING.matcher(Files.readString(log));
             if (!listening.find()) continue;
             if (nodes.size() == 1) primaryPort = listening.group(1);

@@ -2,6 +2,7 @@ package io.minos.scenarios.bench.internal.storemutation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.minos.nemesis.internal.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +41,8 @@ final class WarmMinos implements AutoCloseable {
         Files.writeString(console, "");
         process.outputWriter(UTF_8).append(console + "\0" + String.join("\0", arguments) + "\n").flush();
         BufferedReader codes = process.inputReader(UTF_8);
-        long deadline = System.nanoTime() + COMMAND_MAX.toNanos();
-        while (!process.waitFor(100, TimeUnit.MILLISECONDS) && System.nanoTime() < deadline) {
+        Deadline deadline = Deadline.after(COMMAND_MAX);
+        while (!process.waitFor(100, TimeUnit.MILLISECONDS) && !deadline.hasPassed()) {
             if (codes.ready()) return OptionalInt.of(Integer.parseInt(codes.readLine()));
             if (shouldEnd.getAsBoolean()) break;
         }

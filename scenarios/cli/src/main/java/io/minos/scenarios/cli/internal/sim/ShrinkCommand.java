@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.sim;
 
+import io.minos.nemesis.internal.Deadline;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.installation.Launcher;
@@ -56,14 +57,14 @@ final class ShrinkCommand extends Subcommand {
         }
         PrintWriter terminal = terminal();
         terminal.println("SEED=" + chosen);
-        long deadline = System.nanoTime() + Overrides.duration(timeLimit).toNanos();
+        Deadline deadline = Deadline.after(Overrides.duration(timeLimit));
         Played failing = SimulatedRun.play(simulation.scenarios().apply(chosen), chosen);
         if (failing.violation().isEmpty()) {
             throw new ScenarioException("seed " + chosen + " has no violation with these options, so there is nothing to shrink");
         }
         terminal.println(SimulationText.violation(failing.violation().get()));
         terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", 1, "as drawn", SimulationSize.of(failing).line()));
-        ScenarioShrinker shrinker = new ScenarioShrinker(SimulatedRun::play, () -> System.nanoTime() - deadline > 0, step ->
+        ScenarioShrinker shrinker = new ScenarioShrinker(SimulatedRun::play, () -> deadline.hasPassed(), step ->
                 terminal.println(String.format(Locale.ROOT, "%5d plays  %-22s  %s", step.plays(), step.reduction(), SimulationSize.of(step.smallest()).line())));
         Played smallest = shrinker.shrink(failing);
         conclude(failing, smallest);

@@ -257,9 +257,9 @@ public class ExistingCluster extends GuestCluster {
         network.ifPresent(HostNetwork::close); // first: a cluster that is cut apart deletes nothing
         if (entered && !left) {
             left = true;
-            long endNanos = System.nanoTime() + LEFT_WITHIN.toNanos();
+            Deadline deadline = Deadline.after(LEFT_WITHIN);
             Optional<CallError> problem = delete();
-            while (problem.isPresent() && System.nanoTime() - endNanos < 0 && Deadline.pause(RETRY_MILLIS)) {
+            while (problem.isPresent() && !deadline.hasPassed() && Deadline.pause(RETRY_MILLIS)) {
                 problem = delete();
             }
             problem.ifPresent(error -> remains.add("the run's keys could not be deleted: " + error + ". They expire"

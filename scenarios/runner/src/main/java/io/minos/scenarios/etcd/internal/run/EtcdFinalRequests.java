@@ -10,6 +10,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.FinalReads;
@@ -81,10 +82,10 @@ public final class EtcdFinalRequests {
 
     /** Reads the holder of a lock or an election until there is none, or for longer than its leases may last. */
     public void awaitNoLeader(String name, Duration timeToLive) throws InterruptedException {
-        long deadline = System.nanoTime() + timeToLive.plus(FinalState.LEASES_END_WITHIN).toNanos();
+        Deadline deadline = Deadline.after(timeToLive.plus(FinalState.LEASES_END_WITHIN));
         Operation read = Operation.request(new ElectionAction.Leader(name, null));
         for (String node : system.nodes()) {
-            while (client.attempt(node, read).isPresent() && System.nanoTime() < deadline) {
+            while (client.attempt(node, read).isPresent() && !deadline.hasPassed()) {
                 Thread.sleep(FinalState.LOOK_MILLIS);
             }
         }
@@ -92,11 +93,11 @@ public final class EtcdFinalRequests {
 
     /** Reads all keys of each key space from every node. */
     public void readKeySpaces(List<String> spaces) throws InterruptedException {
-        long deadline = System.nanoTime() + ProbeClient.READ_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(ProbeClient.READ_WITHIN);
         for (String node : system.nodes()) {
             for (String space : spaces) {
                 while (client.askDirectly(node, FinalReads.ofKeySpace(space)).isEmpty()
-                        && !recovery.down().contains(node) && System.nanoTime() < deadline) {
+                        && !recovery.down().contains(node) && !deadline.hasPassed()) {
                     Thread.sleep(ProbeClient.REST_MILLIS);
                 }
             }
@@ -124,11 +125,11 @@ public final class EtcdFinalRequests {
             return;
         }
         List<String> nodes = system.nodes();
-        long deadline = System.nanoTime() + HEALTHY_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(HEALTHY_WITHIN);
         for (int turn = 0; turn < 2; turn++) {
             listed(Operation.request(new Administration.MemberList()));
             Optional<Answer> added = addLearner(nodes.get(turn % nodes.size()));
-            while (added.isEmpty() && System.nanoTime() < deadline) {
+            while (added.isEmpty() && !deadline.hasPassed()) {
                 Thread.sleep(ProbeClient.REST_MILLIS);
                 added = addLearner(nodes.get(turn % nodes.size()));
             }
@@ -156,9 +157,9 @@ public final class EtcdFinalRequests {
      * it was too late is for the check to say.
      */
     private void list() throws InterruptedException {
-        long deadline = System.nanoTime() + FinalState.ALIKE_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(FinalState.ALIKE_WITHIN);
         for (Operation list : List.of(Operation.request(new Administration.MemberList()), Operation.request(new Administration.Alarms()), Operation.request(new Administration.Leases()))) {
-            while (system.answers(list.f()) && listed(list).size() > 1 && System.nanoTime() < deadline) {
+            while (system.answers(list.f()) && listed(list).size() > 1 && !deadline.hasPassed()) {
                 Thread.sleep(ProbeClient.REST_MILLIS);
             }
         }

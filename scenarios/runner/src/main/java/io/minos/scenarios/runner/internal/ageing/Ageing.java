@@ -24,7 +24,7 @@ import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.internal.NodeStates;
-import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.segment.Handover;
 import io.minos.scenarios.segment.Segmentation;

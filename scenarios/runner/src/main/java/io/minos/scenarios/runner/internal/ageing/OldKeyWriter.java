@@ -10,6 +10,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.LoadPlan;
@@ -120,11 +121,11 @@ final class OldKeyWriter {
                 bytes / Math.max(1, valueBytes)) / AgedStore.RANGES.size();
         long live = Math.min(LIVE_BYTES_MAX, scenario.cluster().diskBytes() / DISK_PER_LIVE_BYTE);
         long large = Math.min(KEYS_A_ROUND - 3, live / Math.max(1, valueBytes) / AgedStore.RANGES.size() / ROUNDS);
-        long deadline = System.nanoTime() + ROUND_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(ROUND_WITHIN);
         int first = round * KEYS_A_ROUND;
         inEachRange(writer -> {
             // Those that end deleted or small come first, so that a large value lies beneath them.
-            for (int i = 0; i < writes - large && System.nanoTime() - deadline < 0; i++) {
+            for (int i = 0; i < writes - large && !deadline.hasPassed(); i++) {
                 int key = first + (i < 3 ? DELETED + 2 * i : 5 * i % (KEYS_A_RANGE - first));
                 writer.send(new Action.Write(writer.key(key), value(valueBytes)));
             }
@@ -215,9 +216,9 @@ final class OldKeyWriter {
     }
 
     private static boolean until(Duration within, BooleanSupplier holds) throws InterruptedException {
-        long deadline = System.nanoTime() + within.toNanos();
+        Deadline deadline = Deadline.after(within);
         while (!holds.getAsBoolean()) {
-            if (System.nanoTime() - deadline >= 0) return false;
+            if (deadline.hasPassed()) return false;
             Thread.sleep(REST_MILLIS);
         }
         return true;

@@ -11,6 +11,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.LoadPlan;
@@ -76,11 +77,11 @@ public final class BallastWriter {
 
     /** Earlier keys are changed between the new ones, so that the versions of a key lie far apart in a log. */
     private void writeKeys(int first, int stride) throws InterruptedException {
-        long deadline = System.nanoTime() + ballast.within().toNanos();
+        Deadline deadline = Deadline.after(ballast.within());
         Map<Integer, Action> repeats = new HashMap<>(); // By the step that changes their key.
         try {
             for (int i = 0; first + i * stride < ballast.keys() && abandoned.size() < ERRORS_MAX
-                    && System.nanoTime() - deadline < 0; i++) {
+                    && !deadline.hasPassed(); i++) {
                 Action original = put(first + i * stride, 0);
                 if (shapes.draws(Shape.REPEATED_VALUES) && (first + i) % REPEATED_ONE_IN == 0) repeats.put(2 * i + 1, original);
                 int earlier = first + i / 2 * stride;

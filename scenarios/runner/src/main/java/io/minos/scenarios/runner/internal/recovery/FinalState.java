@@ -9,6 +9,7 @@ import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.checker.workload.shape.draw.ScriptDraw;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.FinalReads;
@@ -93,9 +94,9 @@ public final class FinalState implements LoadDriver {
      * @param timeToLive of the leases
      */
     public void awaitLeasesEnd(String prefix, Duration timeToLive) throws InterruptedException {
-        long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
+        Deadline deadline = Deadline.after(timeToLive.plus(LEASES_END_WITHIN));
         List<String> nodes = recoveredNodes();
-        for (int look = 0; !nodes.isEmpty() && !recovery.hasLostQuorum() && System.nanoTime() < deadline; look++) {
+        for (int look = 0; !nodes.isEmpty() && !recovery.hasLostQuorum() && !deadline.hasPassed(); look++) {
             Optional<Answer> answer = client.attempt(nodes.get(look % nodes.size()), Operation.request(new Action.Range(prefix)));
             if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null
                     && range.kvs().stream()
@@ -215,14 +216,14 @@ public final class FinalState implements LoadDriver {
 
     private void awaitAgreement(Map<String, Map<String, Answer>> states) throws InterruptedException {
         long restMillis = ProbeClient.REST_MILLIS;
-        long alikeDeadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
+        Deadline alikeDeadline = Deadline.after(ALIKE_WITHIN);
         states.values().removeIf(this::agree);
         nodesDiffer |= linearizable && states.entrySet().removeIf(state ->
                 LastingDifference.isShown(state.getValue().keySet(), state.getKey(), this::readOnce));
         for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
             Thread.sleep(restMillis);
             restMillis = Math.min(REREAD_MILLIS, 2 * restMillis);
-            last = System.nanoTime() > alikeDeadline;
+            last = alikeDeadline.hasPassed();
             states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
         }
         nodesDiffer |= !states.isEmpty();
@@ -245,10 +246,10 @@ public final class FinalState implements LoadDriver {
     private Optional<Answer> readUntil(String node, Duration patience, Supplier<Optional<Answer>> read)
             throws InterruptedException {
         Optional<Answer> answer = read.get();
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         for (boolean last = patience.isZero(); answer.isEmpty() && !last && !system.isCrashed(node); ) {
             Thread.sleep(ProbeClient.REST_MILLIS);
-            last = System.nanoTime() - deadline > 0;
+            last = deadline.hasPassed();
             answer = read.get();
         }
         return answer;

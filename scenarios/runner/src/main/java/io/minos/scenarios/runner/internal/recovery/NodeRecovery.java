@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.client.operation.Operation;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -107,10 +107,10 @@ public final class NodeRecovery {
         probe.send();
         probe.settle();
         // The time counts from the first attempt, and the last one has to begin after it.
-        long deadline = System.nanoTime() + within.toNanos();
+        Deadline deadline = Deadline.after(within);
         for (boolean last = false; !probe.down().isEmpty() && !last; probe.settle()) {
             Thread.sleep(ProbeClient.REST_MILLIS);
-            last = System.nanoTime() - deadline > 0 || nodes.stream().anyMatch(system::isCrashed);
+            last = deadline.hasPassed() || nodes.stream().anyMatch(system::isCrashed);
             probe.send();
         }
         return probe.down().isEmpty();
@@ -181,8 +181,8 @@ public final class NodeRecovery {
      * @return whether a node is still down
      */
     private boolean collect() throws InterruptedException {
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ProbeClient.REST_MILLIS);
-        while (!down.isEmpty() && System.nanoTime() - until < 0) {
+        Deadline until = Deadline.after(Duration.ofMillis(ProbeClient.REST_MILLIS));
+        while (!down.isEmpty() && !until.hasPassed()) {
             Thread.sleep(POLL_MILLIS);
             recovery.collect().forEach(this::readBack);
         }

@@ -1,8 +1,7 @@
-package io.minos.scenarios.process;
+package io.minos.nemesis.process;
 
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
-import io.minos.nemesis.process.FileWatch;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -56,7 +56,7 @@ sub pass_descriptor {
 }
 
 sub become_command {
-    my ($reaper, $socket, @calls) = @_;
+    my ($reaper, $socket, $log, @calls) = @_;
     begin_session();
     syscall $PRCTL, $SET_PDEATHSIG, $SIGKILL if $known;
     exit 1 if getppid != $reaper;
@@ -64,8 +64,7 @@ sub become_command {
     $SIG{$_} = 'DEFAULT' for grep { $SIG{$_} } keys %SIG;
     # Minos has renamed the variables that would have changed this Perl.
     /^MINOS_HIDDEN_(.*)/s and $ENV{$1} = delete $ENV{$_} for keys %ENV;
-    my ($mode, $file) = $errors =~ /^(>>?)(.*)/s;
-    ($mode ? open STDERR, $mode, $file : open STDERR, '>&', \*STDOUT) or exit 126;
+    $log and open STDERR, '>&', $log or exit 126;
     if (@calls) {
         # The second flag changes nothing. It excludes the kernels before 5.7, some of which cannot let a call go on.
         my $listener = install_filter($intel, $WAIT_KILLABLE_RECV, @calls);
@@ -128,10 +127,14 @@ $SIG{$_} = 'IGNORE' for qw(INT HUP QUIT PIPE);
 my @calls = $known && defined &watch_files ? watch_files($intel, \&tell_minos, $unwatched) : ();
 socketpair my $ours, my $theirs, $AF_UNIX, $SOCK_STREAM, 0 or die "socketpair: $!\n";
 my $reaper = $$;
+# Minos may delete the file for the errors as soon as it knows the pid.
+my ($mode, $file) = $errors =~ /^(>>?)(.*)/s;
+my $log;
+($mode ? open $log, $mode, $file : open $log, '>&', \*STDOUT) or undef $log;
 $child = fork // die "fork: $!\n";
-become_command($reaper, $theirs, @calls) if !$child;
+become_command($reaper, $theirs, $log, @calls) if !$child;
 $0 = 'minos-reaper';
-close $_ for \*STDIN, \*STDOUT, $theirs;
+close $_ for \*STDIN, \*STDOUT, $theirs, $log // ();
 tell_minos('P', $child);
 my $listener = @calls ? pass_descriptor($RECVMSG, $ours, -1) : -1;
 tell_minos('?', 'this machine refuses the seccomp filter') if $listener < 0 && defined &watch_files;

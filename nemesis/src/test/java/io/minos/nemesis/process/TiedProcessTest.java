@@ -1,9 +1,8 @@
-package io.minos.scenarios.process;
+package io.minos.nemesis.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.process.ProcFs;
-import io.minos.nemesis.process.ProcessTable;
+import io.minos.nemesis.internal.threads.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +22,7 @@ class TiedProcessTest {
         try {
             long daemon = Long.parseLong(process.root().inputReader().readLine());
             while (!ProcFs.describe(daemon).startsWith("sleep")) {
-                Pause.brief();
+                Waits.sleepBriefly();
             }
 
             assertThat(TiedProcess.start(new ProcessBuilder("sleep", "60")).end()).isEmpty();
@@ -45,7 +44,7 @@ class TiedProcessTest {
             process.end();
 
             while (ProcFs.alive(child)) {
-                Pause.brief(); // The test's timeout is the deadline.
+                Waits.sleepBriefly(); // The test's timeout is the deadline.
             }
             assertThat(process.root().waitFor()).isNotZero();
         } finally {
@@ -61,24 +60,19 @@ class TiedProcessTest {
                 "(setsid perl -e \"$0\" &); exec sleep 60", hop).directory(directory.toFile()));
         process.root().inputReader().readLine();
         List<String> lock = List.of("perl", "-e", "open F, shift; exit !flock F, 6", directory + "/lock");
-        assertThat(Question.ask(lock, 10).succeeded()).isFalse();
+        assertThat(Exec.ask(lock, Duration.ofSeconds(10)).succeeded()).isFalse();
 
         process.end();
 
-        assertThat(Question.ask(lock, 10).succeeded()).isTrue();
+        assertThat(Exec.ask(lock, Duration.ofSeconds(10)).succeeded()).isTrue();
     }
 
     @Test
     void the_daemon_of_a_container_engine_goes_free() throws Exception {
-        TiedProcess client = TiedProcess.startEngineClient(
-                new ProcessBuilder("sh", "-c", "(setsid sh -c 'echo $$; exec sleep 60' &); exec sleep 60"));
-        long daemon = Long.parseLong(client.root().inputReader().readLine());
+        // The daemon reports once it has left the session, and the substitution ends when it has closed its output.
+        long daemon = Long.parseLong(Exec.of("sh", "-c", "echo $(setsid sh -c 'echo $$; exec sleep 60 >&-' &)")
+                .asEngineClient().output());
         try {
-            while (ProcessTable.now().tree(client.root().pid()).contains(daemon)) {
-                Pause.brief();
-            }
-            client.end();
-
             assertThat(ProcFs.alive(daemon)).isTrue();
         } finally {
             ProcessHandle.of(daemon).ifPresent(ProcessHandle::destroyForcibly);
@@ -102,7 +96,7 @@ class TiedProcessTest {
 
     @Test
     void a_command_that_does_not_exist_ends_with_127_and_one_line() {
-        assertThat(Question.run(List.of("no-such-command"), Duration.ofSeconds(20))).isEqualTo(new Question.Ended(
-                "minos: cannot run no-such-command: No such file or directory\n", OptionalInt.of(127)));
+        assertThat(Exec.ask(List.of("no-such-command"), Duration.ofSeconds(20))).isEqualTo(new Exec.Result(
+                "minos: cannot run no-such-command: No such file or directory\n", "", OptionalInt.of(127)));
     }
 }

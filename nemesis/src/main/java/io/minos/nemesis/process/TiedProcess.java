@@ -1,9 +1,7 @@
-package io.minos.scenarios.process;
+package io.minos.nemesis.process;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.process.FileWatch;
-import io.minos.nemesis.process.ProcFs;
-import io.minos.nemesis.process.ProcessTable;
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +65,7 @@ public final class TiedProcess {
     private static void terminate(List<Long> pids, long deadline) throws IOException {
         pids.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy));
         while (pids.stream().anyMatch(ProcFs::alive) && System.nanoTime() < deadline) {
-            Pause.millis(POLL_MILLIS);
+            Waits.sleep(POLL_MILLIS);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.process.internal;
+package io.minos.scenarios.process;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 

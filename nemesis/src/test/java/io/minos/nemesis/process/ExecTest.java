@@ -1,18 +1,20 @@
-package io.minos.scenarios.process;
+package io.minos.nemesis.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.nemesis.process.ProcFs;
+import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class QuestionTest {
+class ExecTest {
     /** {@code sh -c SCRIPT QUESTION}: the question is the script's name for itself. */
     private static String answer(String script) {
-        return Question.answer(List.of("sh", "-c", script), "--version");
+        return Exec.answer(List.of("sh", "-c", script), "--version");
     }
 
     @Test
@@ -32,6 +34,20 @@ class QuestionTest {
 
     @Test
     void a_program_that_cannot_be_started_says_nothing_of_itself() {
-        assertThat(Question.answer(List.of("/no/such/etcd"), "--version")).doesNotContain("etcd Version:");
+        assertThat(Exec.answer(List.of("/no/such/etcd"), "--version")).doesNotContain("etcd Version:");
+    }
+
+    @Test
+    void a_tied_command_keeps_its_streams_apart_and_a_failure_has_its_last_words() throws IOException {
+        assertThat(Exec.of("sh", "-c", "echo warning >&2; cat").reading("answer").tied().complete())
+                .isEqualTo(new Exec.Result("answer", "warning\n", OptionalInt.of(0)));
+        assertThatThrownBy(Exec.of("sh", "-c", "echo no disk >&2; exit 3").named("the copy").tied()::output)
+                .hasMessage("the copy failed with status 3: no disk");
+    }
+
+    @Test
+    void the_failure_of_an_engine_never_quotes_its_output() {
+        assertThatThrownBy(Exec.of("sh", "-c", "echo s3cret; exit 3").named("config").asEngineClient()::output)
+                .hasMessage("config failed: exit status 3");
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.process;
+package io.minos.nemesis.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;

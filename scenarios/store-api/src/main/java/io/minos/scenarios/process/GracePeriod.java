@@ -1,4 +1,4 @@
-package io.minos.scenarios.process.internal;
+package io.minos.scenarios.process;
 
 import io.minos.nemesis.internal.threads.Daemons;
 import java.util.HashSet;
