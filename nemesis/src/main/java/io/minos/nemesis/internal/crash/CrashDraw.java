@@ -30,6 +30,7 @@ final class CrashDraw {
     private final Map<Inode, Map<String, Inode>> directories = new HashMap<>();
     private final Map<Inode, Map<String, String>> extended = new HashMap<>();
     private final List<DroppedChange> losses = new ArrayList<>();
+    private final Set<String> droppedCalls = new HashSet<>();
     private final Set<Object> droppedKeys = new HashSet<>();
     private final Set<Inode> notResized = new HashSet<>();
     private final List<String> keptByExt4 = new ArrayList<>();
@@ -76,7 +77,7 @@ final class CrashDraw {
         NavigableMap<String, DiskImage.Entry> image = new TreeMap<>();
         files.forEach((path, file) -> image.put(path, new DiskImage.Entry(file.number, file.attributes, content(file),
                 extended.getOrDefault(file, file.durableExtended))));
-        return new CrashedDisk(state, new DiskImage(image), dropped(files), keptByExt4, losses);
+        return new CrashedDisk(state, new DiskImage(image), dropped(files), droppedCalls, keptByExt4, losses);
     }
 
     /** A subset mixes all kinds of loss, as a real disk does. */
@@ -140,8 +141,10 @@ final class CrashDraw {
     /** Lists what the disk lacks, newest first. Writes to a lost file and temporary files are left out. */
     private List<String> dropped(Map<String, Inode> files) {
         List<String> lines = new ArrayList<>(failedWrites(files));
-        files.forEach((path, file) -> file.failed.stream().limit(1).forEach(sector ->
-                losses.add(new DroppedChange("", DroppedChange.Kind.WRITE, path, "", sector * Sectors.BYTES, 1))));
+        files.forEach((path, file) -> file.failed.stream().limit(1).forEach(sector -> {
+            losses.add(new DroppedChange("", DroppedChange.Kind.WRITE, path, "", sector * Sectors.BYTES, 1));
+            droppedCalls.add(DiskEvent.of(DiskEvent.Kind.WRITE, 0, path).call());
+        }));
         Map<Inode, Set<Long>> writtenLater = new HashMap<>();
         files.values().forEach(file -> writtenLater.put(file, new HashSet<>()));
         Map<Inode, List<String>> paths = new HashMap<>();
@@ -164,10 +167,12 @@ final class CrashDraw {
                 var missing = new TreeSet<>(write.sectors.keySet());
                 missing.removeIf(onDisk::contains);
                 if (!missing.isEmpty()) {
+                    if (missing.size() == write.sectors.size()) droppedCalls.add(write.call());
                     lines.add(withRemark(write.describe(missing), write) + age
                             + noted(write.dropped(write.firstByte(missing), now)));
                 }
             } else if (!kept.containsKey(change)) {
+                droppedCalls.add(change.call());
                 lines.add(withRemark("the " + change.call(), change) + age + noted(change.dropped(0, now)));
             }
         }

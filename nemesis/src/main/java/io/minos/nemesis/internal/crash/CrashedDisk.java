@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A node's files after a crash, and the changes that they lack. */
@@ -16,20 +17,22 @@ public final class CrashedDisk {
     private final CrashState state;
     private final DiskImage image;
     private final List<String> dropped;
+    private final Set<String> droppedCalls;
     private final List<String> keptByExt4;
     private final List<DroppedChange> losses;
 
-    CrashedDisk(CrashState state, DiskImage image, List<String> dropped, List<String> keptByExt4,
-            List<DroppedChange> losses) {
+    CrashedDisk(CrashState state, DiskImage image, List<String> dropped, Set<String> droppedCalls,
+            List<String> keptByExt4, List<DroppedChange> losses) {
         this.losses = List.copyOf(losses);
         this.state = state;
         this.image = image;
         this.dropped = List.copyOf(dropped);
+        this.droppedCalls = Set.copyOf(droppedCalls);
         this.keptByExt4 = List.copyOf(keptByExt4);
     }
 
     CrashedDisk with(DiskImage other) {
-        return new CrashedDisk(state, other, dropped, keptByExt4, losses);
+        return new CrashedDisk(state, other, dropped, droppedCalls, keptByExt4, losses);
     }
 
     /** Returns the whole loss as the typed fields of a fault's evidence. */
@@ -50,10 +53,9 @@ public final class CrashedDisk {
         return dropped;
     }
 
-    /** Returns whether the change of this call, as a {@link DiskJournal} words it, is among the dropped ones. */
+    /** Returns whether the change of this call, as a {@link DiskJournal} words it, was dropped whole. */
     public boolean hasDropped(String call) {
-        return dropped.stream().anyMatch(line -> line.startsWith("the " + call + ",")
-                || line.startsWith("the " + call + " ("));
+        return droppedCalls.contains(call);
     }
 
     /** Returns a phrase for each dropped change that ext4 keeps with its default options. */
