@@ -58,9 +58,7 @@ class OtherCommitTest {
     }
 
     private static void compareWith(String commit) throws IOException, InterruptedException {
-        Files.createDirectories(OUT);
-        Path other = Path.of(commit).isAbsolute() ? Path.of(commit) : checkOut(commit);
-        run(OUT, other.resolve("minos").toString(), "build");
+        Path other = built(commit);
         run(OUT, "rm", "-rf", HISTORIES.toString());
         export("checker", "io.minos.checker.definitions.ExportedDefinitions");
         export("checker", "io.minos.checker.check.ExportedLies");
@@ -87,6 +85,14 @@ class OtherCommitTest {
         System.out.printf("%d of %d verdicts differ from those of %s.%n", differences.size(), ours.size(), commit);
         assertThat(ours.values()).as("the work tree's verdicts").contains("valid", "invalid").doesNotContain("error");
         assertThat(differences.size()).as("verdicts that differ from those of %s; see %s", commit, list).isZero();
+    }
+
+    /** Returns a built checkout of the commit. */
+    static Path built(String commit) throws IOException, InterruptedException {
+        Files.createDirectories(OUT);
+        Path other = Path.of(commit).isAbsolute() ? Path.of(commit) : checkOut(commit);
+        run(OUT, other.resolve("minos").toString(), "build");
+        return other;
     }
 
     /** The copy is kept, so that a second comparison does not build it again. */
