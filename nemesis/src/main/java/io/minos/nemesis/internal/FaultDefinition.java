@@ -176,18 +176,23 @@ public final class FaultDefinition {
             return this;
         }
 
-        /** @param deed what happens, in a sentence for {@code minos faults} */
-        public FaultDefinition says(String deed) {
-            return new FaultDefinition(this, deed);
+        /**
+         * @param deed what happens, in a sentence for {@code minos faults}
+         * @param help what {@code minos faults KIND} adds, with a paragraph on each line; one names the evidence
+         */
+        public FaultDefinition says(String deed, String... help) {
+            return new FaultDefinition(this, deed, Stream.of(help).flatMap(String::lines).toList());
         }
     }
 
     private final Builder stated;
     private final String deed;
+    private final List<String> help;
 
-    private FaultDefinition(Builder stated, String deed) {
+    private FaultDefinition(Builder stated, String deed, List<String> help) {
         this.stated = stated;
         this.deed = deed;
+        this.help = help;
     }
 
     /** Begins the definition of a fault that leaves nothing of this part of a node for another fault to hit. */
@@ -274,6 +279,10 @@ public final class FaultDefinition {
 
     public String deed() {
         return deed;
+    }
+
+    public List<String> help() {
+        return help;
     }
 
     public static List<Way> links(Map<String, String> given, List<String> nodes, List<String> targets) {

@@ -26,7 +26,7 @@ class FaultsPageTest {
         int code = Cli.execute(new String[] {"faults", kind.text()}, new PrintWriter(out), new PrintWriter(out));
 
         assertThat(code).as(out.toString()).isZero();
-        assertThat(out.toString()).as("faults.txt").containsOnlyOnce("\nEvidence: ");
+        assertThat(out.toString()).as("the help in its definition").containsOnlyOnce("\nEvidence: ");
         String example = out.toString().substring(out.toString().indexOf("\nfaults:"));
         assertThat(ScenarioFile.parse("pasted", "name: pasted\nworkloads: [{kind: register}]" + example).faults()).containsExactly(kind.example());
     }

@@ -42,7 +42,15 @@ public final class NewAddress implements Fault {
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
             .traitsBy(given -> new FaultFacts(Set.of(), List.of("kill")))
             .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL).with(SWAP.name(), "false", "true").ifDeclared())
-            .says("The targets are killed, and started again on the same data at other IP addresses.");
+            .says("The targets are killed, and started again on the same data at other IP addresses.",
+                    """
+                    It needs --hosts namespaces, and dnsmasq. The old address drops every packet, and the node's name \
+                    leads to the new one. With swap: true, several targets take each other's addresses, and a single \
+                    one takes the address that another node has left last, if there is one. A hunt draws it only for \
+                    a store with promises: {survives: [new-address]}.
+                    Evidence: the process exits with status 137, and after the heal the node listens at its new \
+                    address.
+                    """);
 
     private static final Duration LISTENS_WITHIN = Duration.ofSeconds(20);
     private static final long LOOK_MILLIS = 100;

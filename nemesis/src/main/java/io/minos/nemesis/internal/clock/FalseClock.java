@@ -17,6 +17,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -39,12 +40,14 @@ public final class FalseClock implements Fault {
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with(dice ->
                     Map.of("by", dice.oneOf("", "-") + dice.scaled(3, 3_000, "s"))))
-            .says("The targets' wall clocks jump, and are then corrected.");
+            .says("The targets' wall clocks jump, and are then corrected.",
+                    SharedHelp.CLOCKS);
     public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.parameters())), GAINING)
             .needs(Capability.CLOCKS).by(Mechanism.VDSO)
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.2, LEADER, RANDOM).with("by", "-50%", "100%"))
-            .says("The targets' wall clocks run too fast or too slow, and are then corrected.");
+            .says("The targets' wall clocks run too fast or too slow, and are then corrected.",
+                    SharedHelp.CLOCKS);
 
     /** How exactly a clock is known before it drifts, so that little is seen soon. */
     private static final Duration EXACTLY = Duration.ofMillis(40);

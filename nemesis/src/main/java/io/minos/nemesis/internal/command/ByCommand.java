@@ -52,7 +52,27 @@ public final class ByCommand implements Fault {
                     INJECT, HEAL, EVIDENCE, TIMEOUT, Parameters.WHERE, Parameters.REHEARSAL, CONTAINERS)
             .needs(Capability.COMMANDS).traits(FaultTrait.RUNS_COMMAND)
             .notDrawn("needs commands of yours, in a scenario file")
-            .says("Your own commands inject a fault and heal it.");
+            .says("Your own commands inject a fault and heal it.",
+                    """
+                    sh runs each command on this machine, once per target, and the output goes to the run's \
+                    commands/. After the timeout, Minos kills the command, but not its background processes.
+                    inject may block until its fault ends, and has no timeout once the evidence shows. heal then runs \
+                    while inject still does, and again after inject has returned or Minos has terminated it.
+                    {node}, {host}, {port}, {pid} and {data} describe the target. Minos quotes them for sh, but not \
+                    for a second shell, such as that of ssh. {container} is the target's name in containers, which \
+                    lists the nodes' containers or pods in order.
+                    With where: host, the commands run on the target's host, which runs heal itself if it loses \
+                    contact with Minos. heal must then be idempotent, and inject should take less than 30 s.
+                    heal also runs if inject fails or Minos is killed. Minos tries it three times, then prints NOT \
+                    HEALED and ends the load, and tries once more. If evidence still succeeds 10 s after a heal, \
+                    Minos prints "may not be healed" and ends the load.
+                    In a rehearsal of an experiment on nodes that Minos starts, the kind in rehearsal stands in for \
+                    the commands, unless it is as-written or inject has {pid} or {data}.
+                    Evidence: the command evidence fails before inject, and succeeds within 10 s after it. Without \
+                    that command, the node must exit, stop responding or lose its leadership before another fault \
+                    overlaps. The command must keep succeeding, or the node stay silent, for as long as the fault \
+                    should last, unless the node's process has ended.
+                    """);
 
     private static final Logger log = LoggerFactory.getLogger(ByCommand.class);
     private static final Duration GONE_WITHIN = Duration.ofSeconds(10);

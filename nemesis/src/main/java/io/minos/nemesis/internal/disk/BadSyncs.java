@@ -23,6 +23,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.process.Kill;
 import java.io.IOException;
@@ -51,12 +52,21 @@ public final class BadSyncs implements Fault {
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)
             .drawn(Role.CONDITION.of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
                     .scaled("factor", 10, 200, ""))
-            .says("Syncs of the targets' disks take many times as long.");
+            .says("Syncs of the targets' disks take many times as long.",
+                    """
+                    The factor multiplies the usual time of a sync, or 1 ms if that is more.
+                    """,
+                    SharedHelp.TRACING);
     public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0), RESTART)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER).by(Mechanism.FAILED_SYNCS)
             .drawn(Role.OUTAGE.of(0.7, LEADER, FOLLOWER).with("restart", "true"))
-            .says("Syncs of the targets' disks fail with an input/output error.");
+            .says("Syncs of the targets' disks fail with an input/output error.",
+                    """
+                    The pages of a failed sync are lost. Healing restarts a node that has exited. With restart: true, \
+                    it also kills and starts a node that runs on, since such a node may rightly refuse to write.
+                    """,
+                    SharedHelp.TRACING);
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */
     private static final Duration USUAL_MIN = Duration.ofMillis(1);

@@ -12,6 +12,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.IoPointSpec;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.process.Kill;
 import io.minos.nemesis.internal.process.ThreadStall;
 import java.io.IOException;
@@ -27,7 +28,30 @@ public final class IoPointFault implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
             .needs(Capability.PROCESSES, Capability.DISKS)
             .traits(FaultTrait.CONDITIONAL).traitsBy(IoPointFault::facts).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)
-            .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.");
+            .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.",
+                    """
+                    call and file select the calls. A call includes its variants, such as renameat2. The file is a \
+                    path in the data directory, or its last components; "." is the directory itself, and a rename \
+                    matches by its old name. count says which matching call is hit, counted from the start of the \
+                    fault.
+                    The call any stands for all calls that change files. The call read is a read of a file. accept, \
+                    receive and send are calls on any socket, and take no file. read, accept, receive and send cannot \
+                    be made to fail, or be torn.
+                    The action kill stops the node at the call. power-cut also loses unsynced data, by state and \
+                    posix (see that fault). torn-write cuts the power when only the first sectors of a write, pwrite \
+                    or msync have reached the disk. eio and enospc fail the call; with position: after, it still \
+                    takes effect. Healing restarts the node after all of these.
+                    The action delay only holds the calling thread up. The parameter delay, of at most 60 s, does \
+                    that before any other action. The action record lists all matching calls in the run's commands/. \
+                    It breaks nothing, and so never has evidence: give it optional: true.
+                    With during: load, the fault waits for the call. With compaction, defragmentation or snapshot, \
+                    Minos sends that request; keep is the number of revisions that the compaction retains. With \
+                    start, Minos kills the node, leaves it down for the time in down (at most 60 s), and traces its \
+                    restart. It may miss the calls of the first milliseconds.
+                    Writes through a memory mapping or io_uring cannot be hit. 'minos faults io-point --learn' lists \
+                    a store's calls.
+                    """,
+                    SharedHelp.TRACING);
 
     private final List<IoTrap> traps;
 

@@ -23,6 +23,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.members.MemberChange;
 import io.minos.nemesis.internal.members.Succession;
 import io.minos.nemesis.internal.process.Kill;
@@ -71,24 +72,40 @@ public final class LostFiles implements Fault {
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.CORRUPTS_FILES)
             .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("The targets restart with a flipped bit in an old log record, and are later replaced.");
+            .says("The targets restart with a flipped bit in an old log record, and are later replaced.",
+                    SharedHelp.DAMAGE, SharedHelp.DAMAGED_FILES, """
+                    With stays: true, add the workload set. Minos then flips a bit in one of the set's recent \
+                    elements, so that the final reads show whether the node serves the damaged value.
+                    """,
+                    SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
     public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
             FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.ERASES_FILES)
             .drawn(Role.EXCLUSIVE.of(2, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("The targets stop, their disks are wiped, and new members replace them.");
+            .says("The targets stop, their disks are wiped, and new members replace them.",
+                    SharedHelp.DAMAGE, SharedHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT,
+                    SharedHelp.DAMAGE_EVIDENCE);
     public static final FaultDefinition TORN_END = kind(LostFiles::cut, BYTES, REMAINS, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).with(LostFiles::drawCut).ifNodeCanBeLost())
-            .says("The targets stop, their logs lose the last bytes, and new members replace them.");
+            .says("The targets stop, their logs lose the last bytes, and new members replace them.",
+                    SharedHelp.DAMAGE, """
+                    The parameter bytes says how much the file loses. Or give remains, which says how much of it is \
+                    left, such as 1 byte.
+                    """,
+                    SharedHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
     public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .drawn(Role.EXCLUSIVE.of(0.5, LEADER, FOLLOWER).with("by", "1s").ifNodeCanBeLost())
-            .says("The targets stop, their files are replaced by an older copy, and new members replace them.");
+            .says("The targets stop, their files are replaced by an older copy, and new members replace them.",
+                    SharedHelp.DAMAGE, """
+                    The parameter by is the age of the copy.
+                    """,
+                    SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
 
     /** A node that has just started may need a leader before it answers. */
     private static final Duration STAYING_ANSWERS_WITHIN = Duration.ofSeconds(5);

@@ -55,7 +55,14 @@ public final class PowerCut implements Fault {
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA)
             .by(Mechanism.RECORDER)
             .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL, ALL))
-            .says("The targets lose power: they are killed, and some or all unsynced data is lost.");
+            .says("The targets lose power: they are killed, and some or all unsynced data is lost.",
+                    """
+                    The targets die at the same time. Healing restarts them, the leader last.
+                    The state says which unsynced changes survive, from nothing to everything. With posix: true, only \
+                    what POSIX guarantees counts as durable. docs/reference/crash-states.md describes each state.
+                    Evidence: the process is gone, and Minos has seen it write to its data directory. The report \
+                    lists the dropped changes.
+                    """);
 
     private static final int SET_UP_AT_RISK_ONE_IN = 4;
     private static final int LAST_SYNC_MILLIS = 100;

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.trigger.LogWatch.Sign;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -39,7 +40,12 @@ public final class ReadOnlyDisk implements Fault {
             .needs(Capability.DISKS)
             .traits(FaultTrait.WRITE_PROTECTS_DISK).by(Mechanism.DEVICES)
             .drawn(Role.PROCEDURE.of(0.5, LEADER, FOLLOWER))
-            .says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
+            .says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.",
+                    """
+                    Each node gets ext4 on a loop device, which needs root, mkfs.ext4 and xfs_io. Writes fail with \
+                    EROFS or EIO.
+                    """,
+                    SharedHelp.REFUSED_WRITES);
 
     /** Some kernels, such as Linux 6.12, shut such a file system down, and its writes then fail with EIO. */
     private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS|input/output error|\\bEIO\\b");

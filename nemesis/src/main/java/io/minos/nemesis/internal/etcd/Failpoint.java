@@ -41,7 +41,13 @@ public final class Failpoint implements Fault {
             .traits(FaultTrait.SETS_FAILPOINT, FaultTrait.STALLS)
             .drawn(Role.OUTAGE.of(8, LEADER, FOLLOWER).with(dice ->
                     Map.of("name", "*", "term", dice.oneOf("panic", "panic", "sleep(\"100ms\")", "sleep(\"1s\")"))))
-            .says("A failpoint that was compiled into the store sleeps, fails or panics.");
+            .says("A failpoint that was compiled into the store sleeps, fails or panics.",
+                    """
+                    The name is that of a gofail failpoint, such as raftBeforeSave, or "*" for a random one. The term \
+                    says what it does, such as panic or sleep("300ms"). A node that exits is restarted.
+                    etcd's releases have no failpoints, so it must be built with gofail enabled.
+                    Evidence: gofail counts an execution, or the node logs its panic.
+                    """);
 
     /** Most are passed with each write. */
     private static final Duration PASSED_WITHIN = Duration.ofSeconds(5);

@@ -19,7 +19,11 @@ public record BegunDowngrade(Operators operators, String node) implements Fault 
             .forOneNode()
             .needs(Capability.OPERATORS, Capability.DOWNGRADES)
             .drawn(Role.EXCLUSIVE.of(2, Aim.RANDOM))
-            .says("An operator begins a downgrade, and later cancels it.");
+            .says("An operator begins a downgrade, and later cancels it.",
+                    """
+                    It needs etcd 3.6 or newer. No node changes its program.
+                    Evidence: the cluster's version falls.
+                    """);
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

@@ -11,6 +11,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -22,7 +23,8 @@ public final class DroppedReplica implements Fault {
             .needs(Capability.OPERATORS, Capability.DECLARED_ACTIONS).performs(OperatorAction.DROP_REPLICA)
             .traits(FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(3, Aim.LEADER, Aim.FOLLOWER).ifNodeCanBeLost())
-            .says("The targets lose their replicas, and later get new ones.");
+            .says("The targets lose their replicas, and later get new ones.",
+                    SharedHelp.OPERATOR_COMMANDS);
 
     private final Injection injection;
     /** A request that failed may have taken effect too. */

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +30,11 @@ public final class ExtraMember implements Fault {
             .needs(Capability.MEMBERS, Capability.SPARE_NODE).performs(OperatorAction.ADD_LEARNER)
             .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
             .drawn(Role.PROCEDURE.of(1.5, RANDOM).with("promote", "true", "false"))
-            .says("An operator adds a learner, which may become a voter, and removes it again.");
+            .says("An operator adds a learner, which may become a voter, and removes it again.",
+                    """
+                    Clients and other faults ignore the extra node, and no member can be replaced meanwhile.
+                    """,
+                    SharedHelp.MEMBER_EVIDENCE);
 
     private final Capabilities cluster;
     private final Succession succession;

@@ -11,6 +11,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.process.Kill;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +32,12 @@ public final class Failover implements Fault {
             .needs(Capability.PROCESSES, Capability.FILES, Capability.LEADER, Capability.STANDBYS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(6, Aim.LEADER))
-            .says("The primary is killed and a standby is promoted; the old primary later joins as a new standby.");
+            .says("The primary is killed and a standby is promoted; the old primary later joins as a new standby.",
+                    """
+                    The target must be the leader, and the store must declare the operator action promote. Healing \
+                    erases the old leader's data. If no standby was promoted, healing only restarts the old leader.
+                    """,
+                    SharedHelp.LEADER_EVIDENCE);
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(2);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(10);
     private static final Duration RETURNS_WITHIN = Duration.ofSeconds(30);

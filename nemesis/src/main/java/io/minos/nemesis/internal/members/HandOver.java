@@ -13,6 +13,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +25,8 @@ public record HandOver(Capabilities cluster, String target) implements Fault {
             .forOneNode()
             .needs(Capability.LEADER, Capability.OPERATORS).performs(OperatorAction.TRANSFER_LEADER)
             .drawn(Role.OPERATION.of(3, FOLLOWER))
-            .says("Leadership moves to the target, or away from it if it already leads.");
+            .says("Leadership moves to the target, or away from it if it already leads.",
+                    SharedHelp.LEADER_EVIDENCE);
 
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);

@@ -18,6 +18,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,21 +32,32 @@ public final class Housekeeping implements Fault {
     public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.parameters())), KEEP)
             .needs(Capability.OPERATORS).performs(OperatorAction.COMPACT)
             .drawn(Role.OPERATION.of(2, RANDOM).scaled("keep", 1, 500, ""))
-            .says("The store compacts all but its latest revisions.");
+            .says("The store compacts all but its latest revisions.",
+                    """
+                    keep is the number of revisions that remain.
+                    Evidence: a retained revision can be read, and a compacted one cannot.
+                    """);
     public static final FaultDefinition DEFRAGMENT = of(it -> Operators::defragment)
             .needs(Capability.OPERATORS).performs(OperatorAction.DEFRAGMENT)
             .drawn(Role.OPERATION.of(3, LEADER, FOLLOWER, ALL))
-            .says("The targets' databases are defragmented, during which a node may not serve.");
+            .says("The targets' databases are defragmented, during which a node may not serve.",
+                    """
+                    Evidence: the node reports success, and a database with much free space shrinks.
+                    """);
     public static final FaultDefinition SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
             .needs(Capability.OPERATORS).performs(OperatorAction.SNAPSHOT)
             .drawn(Role.OPERATION.of(1, RANDOM))
-            .says("A snapshot of the targets' databases is taken, and checked by its hash.");
+            .says("A snapshot of the targets' databases is taken, and checked by its hash.",
+                    """
+                    Evidence: the snapshot matches its SHA-256.
+                    """);
 
     public static final FaultDefinition EXPIRE = of(it -> (operators, node) ->
                     it.cluster().get(DeclaredOperators.class).maintain(OperatorAction.EXPIRE, node, 0))
             .needs(Capability.OPERATORS, Capability.DECLARED_ACTIONS).performs(OperatorAction.EXPIRE)
             .drawn(Role.OPERATION.of(2, RANDOM))
-            .says("Data that no workload uses expires.");
+            .says("Data that no workload uses expires.",
+                    SharedHelp.OPERATOR_COMMANDS);
 
     interface Request {
         /** What was seen to come of it. */

@@ -17,6 +17,7 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,12 +33,14 @@ public final class MemberChange implements Fault {
             .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.PROCEDURE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())
-            .says("An operator removes the targets and adds new members in their place.");
+            .says("An operator removes the targets and adds new members in their place.",
+                    SharedHelp.REPLACEMENT, SharedHelp.MEMBER_EVIDENCE);
     public static final FaultDefinition REMOVE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
             .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.PROCEDURE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("An operator removes the targets, and later adds new members.");
+            .says("An operator removes the targets, and later adds new members.",
+                    SharedHelp.MEMBER_EVIDENCE);
 
     private final Capabilities cluster;
     private final Succession succession;

@@ -27,7 +27,13 @@ public record Restore(Capabilities cluster, List<String> targets) implements Fau
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets()))
             .needs(Capability.BACKUPS)
             .drawn(Role.EXCLUSIVE.of(0.7, RANDOM))
-            .says("A snapshot of the targets is restored into a new node, which must hold what they held.");
+            .says("A snapshot of the targets is restored into a new node, which must hold what they held.",
+                    """
+                    The new node is a separate cluster on this machine, and logs to nodes/restored/. It must have the \
+                    original keys, values, revisions and leases. For etcd, etcdutl or etcdctl must be in the same \
+                    directory as etcd.
+                    Evidence: the new node serves reads, and has keys.
+                    """);
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

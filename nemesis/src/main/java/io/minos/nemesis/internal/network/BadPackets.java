@@ -18,6 +18,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.network.PacketFilter;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,14 +36,16 @@ public final class BadPackets implements Fault {
             .needs(Capability.PACKETS).by(Mechanism.RANDOM_PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).with("rate", "0.02", "0.1"))
-            .says("Some messages between the targets and the other nodes are dropped.");
+            .says("Some messages between the targets and the other nodes are dropped.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.PACKETS, SharedHelp.PACKET_EVIDENCE);
     public static final FaultDefinition DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
         packets.duplicate(rate(it));
         return packets::hit;
     })
             .needs(Capability.PACKETS).by(Mechanism.RANDOM_PACKETS).by(Mechanism.COPIED_PACKETS)
             .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
-            .says("Some messages between the targets and the other nodes are duplicated.");
+            .says("Some messages between the targets and the other nodes are duplicated.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.PACKETS, SharedHelp.PACKET_EVIDENCE);
     public static final FaultDefinition REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
         long before = packets.outOfOrder();
         packets.reorder(rate(it));
@@ -51,7 +54,11 @@ public final class BadPackets implements Fault {
             .needs(Capability.PACKETS)
             .by(Mechanism.RANDOM_PACKETS).by(Mechanism.TRAFFIC_CONTROL)
             .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
-            .says("Some packets between the targets and the other nodes are reordered.");
+            .says("Some packets between the targets and the other nodes are reordered.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.PACKETS, """
+                    Up to 45 packets per second and node are delayed, by up to 0.1 s.
+                    """,
+                    SharedHelp.PACKET_EVIDENCE);
     public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
         return packets::hit;
@@ -59,7 +66,12 @@ public final class BadPackets implements Fault {
             .needs(Capability.PACKETS, Capability.NAMES).by(Mechanism.REJECTED_PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
             .notDrawn("is not drawn, since it hits only a node that dials at that moment")
-            .says("DNS lookups fail on the targets' hosts.");
+            .says("DNS lookups fail on the targets' hosts.",
+                    """
+                    The hosts reject all IPv4 traffic to port 53. Nodes resolve names when they dial, so overlap this \
+                    fault with a restart.
+                    """,
+                    SharedHelp.PACKET_EVIDENCE);
 
     /** Later ones are looked for while it is in force. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);

@@ -16,6 +16,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Fabric;
@@ -41,7 +42,11 @@ public final class Clog implements Fault {
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
             .drawn(Role.OUTAGE.of(2, LEADER, LEADER, FOLLOWER, ALL))
-            .says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.");
+            .says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.CUT_EVIDENCE, """
+                    With direction: out, only what the targets send is held, and with direction: in, only what they \
+                    receive. A named link is then held from its first node to its second.
+                    """);
 
     /** Longer than any load. */
     private static final Duration WAITING_MAX = Duration.ofDays(1);

@@ -19,6 +19,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;
@@ -49,21 +50,38 @@ public final class Cut implements Fault {
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
             .drawn(Role.OUTAGE.of(14, LEADER, LEADER, LEADER, FOLLOWER, RANDOM))
-            .says("No byte passes between the targets and the other nodes.");
+            .says("No byte passes between the targets and the other nodes.",
+                    """
+                    Existing and new connections are cut. With target: all, every node is isolated. In place of a \
+                    target, groups can name the sides, as in "n1,n2|n3".
+                    """,
+                    SharedHelp.NAMED_LINKS, SharedHelp.CUT_EVIDENCE);
     public static final FaultDefinition ONE_WAY = FaultDefinition.breaking(Part.LINKS, Cut::fault, DIRECTION, NamedWays.LINKS).on(Cut::oneWay)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
             .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER).with("direction", "in", "out"))
-            .says("Traffic from the targets, or to them, is dropped in one direction.");
+            .says("Traffic from the targets, or to them, is dropped in one direction.",
+                    """
+                    With direction: out, what the targets send is dropped, and with direction: in, what they receive. \
+                    A named link is cut from its first node to its second.
+                    """,
+                    SharedHelp.NAMED_LINKS, SharedHelp.CUT_EVIDENCE);
     public static final FaultDefinition FROM_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Cut::fault).on((given, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
             .needs(Capability.CLIENT_LINKS)
             .drawn(Role.CONDITION.of(3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER).fromNodes(2))
-            .says("Clients cannot reach the targets; the nodes reach each other.");
+            .says("Clients cannot reach the targets; the nodes reach each other.",
+                    SharedHelp.CUT_EVIDENCE, SharedHelp.CLIENTS_ONLY);
     public static final FaultDefinition OF_RESPONSES = FaultDefinition.breaking(Part.CLIENTS, Cut::fault)
             .on((given, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
             .needs(Capability.CLIENT_LINKS)
             .notDrawn(Delay.FOR_EXPERIMENTS)
-            .says("Requests reach the targets and take effect, but their responses never reach the clients.");
+            .says("Requests reach the targets and take effect, but their responses never reach the clients.",
+                    """
+                    The clients time out, and their writes are indeterminate. A client that needs a handshake cannot \
+                    open a new connection meanwhile. The heal closes the clients' connections.
+                    Evidence: a probe's response is lost, and no byte that the node sends reaches a client.
+                    """,
+                    SharedHelp.CLIENTS_ONLY);
 
     private static final Duration BEFORE = Duration.ofSeconds(5);
     /** So many times as long as the slowest probe took before, and at least this: on a busy machine a late probe is no lost one. */

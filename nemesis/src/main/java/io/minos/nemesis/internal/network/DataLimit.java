@@ -13,6 +13,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;
 import io.minos.nemesis.network.Passage;
@@ -35,7 +36,12 @@ public final class DataLimit implements Fault {
                     .needs(Capability.PROXIES)
                     .traits(FaultTrait.CUTS_LINKS)
                     .drawn(Role.CONDITION.of(2, Aim.FOLLOWER, Aim.FOLLOWER, Aim.ALL).with("bytes", "8192", "16384"))
-                    .says("Each connection between the targets and other nodes is closed after some bytes.");
+                    .says("Each connection between the targets and other nodes is closed after some bytes.",
+                    SharedHelp.NAMED_LINKS, """
+                    The bytes count in each direction. Heartbeats get through, while snapshots and large batches \
+                    break off.
+                    Evidence: a probe of twice the limit fails, and traffic of the nodes is cut off.
+                    """);
 
     private static final Duration PROBE_WITHIN = Duration.ofSeconds(2);
     private static final Duration LARGE_PROBE_WITHIN = Duration.ofMillis(400);

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;
 import io.minos.nemesis.network.Passage;
@@ -45,7 +46,8 @@ public final class Delay implements Fault {
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(5, ALL, ALL, ALL, LEADER, FOLLOWER).with(dice ->
                     Map.of("latency", dice.ofElection(3, 15))))
-            .says("Traffic between the targets and the other nodes arrives late, each way.");
+            .says("Traffic between the targets and the other nodes arrives late, each way.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.DELAY_EVIDENCE);
 
     static final String FOR_EXPERIMENTS = "is not drawn, since it is meant for experiments";
     private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in", "both")
@@ -55,7 +57,12 @@ public final class Delay implements Fault {
             .on(Delay::clientWays)
             .needs(Capability.CLIENT_LINKS)
             .notDrawn(FOR_EXPERIMENTS)
-            .says("Responses of the targets reach the clients late.");
+            .says("Responses of the targets reach the clients late.",
+                    """
+                    With direction: out, the targets' responses are late, with direction: in, the clients' requests, \
+                    and with direction: both, each of them.
+                    """,
+                    SharedHelp.DELAY_EVIDENCE, SharedHelp.CLIENTS_ONLY);
 
     private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate)
             .means("Each connection carries at most this much in a second.");
@@ -64,7 +71,11 @@ public final class Delay implements Fault {
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, FOLLOWER, FOLLOWER, LEADER)
                     .scaled("rate", 64, 512, "KiB").withoutLargeValues())
-            .says("The bandwidth between the targets and the other nodes is limited.");
+            .says("The bandwidth between the targets and the other nodes is limited.",
+                    SharedHelp.NAMED_LINKS, """
+                    The rate is per second and connection.
+                    """,
+                    SharedHelp.DELAY_EVIDENCE);
     private static final long RATE_MIN = 1 << 10;
     private static final long RATE_MAX = 16 << 20;
     /** Of a probe on a link where few bytes pass. */

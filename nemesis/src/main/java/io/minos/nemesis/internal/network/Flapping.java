@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.Turns;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;
@@ -37,7 +38,8 @@ public final class Flapping implements Fault {
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.OUTAGE.of(1, LEADER, RANDOM).with(dice ->
                     Map.of("down", dice.ofElection(30, 150), "up", dice.ofElection(20, 100))))
-            .says("Links between the targets and other nodes are cut and restored in turns.");
+            .says("Links between the targets and other nodes are cut and restored in turns.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.CUT_EVIDENCE);
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 
     private final Network network;

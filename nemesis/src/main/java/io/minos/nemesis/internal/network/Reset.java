@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import io.minos.nemesis.internal.Turns;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Interference;
@@ -34,13 +35,19 @@ public final class Reset implements Fault {
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).scaled("interval", 100, 2_000, "ms"))
-            .says("Connections between the targets and other nodes are reset, again and again.");
+            .says("Connections between the targets and other nodes are reset, again and again.",
+                    SharedHelp.NAMED_LINKS, SharedHelp.RESET_EVIDENCE);
     /** Only the way back is hit, so that the node has begun the requests whose clients it loses. */
     public static final FaultDefinition OF_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Reset::new, INTERVAL)
             .on((given, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
             .needs(Capability.CLIENT_LINKS, Capability.PROXIES)
             .drawn(Role.CONDITION.of(2, LEADER, RANDOM, ALL).with("interval", "300ms", "1s"))
-            .says("The clients' connections to the targets are reset in mid-request, again and again.");
+            .says("The clients' connections to the targets are reset in mid-request, again and again.",
+                    """
+                    A connection is reset as soon as the node sends on it, which cancels the requests and streams \
+                    that it has begun.
+                    """,
+                    SharedHelp.RESET_EVIDENCE);
 
     /** Nodes that lead or follow say something in that time. */
     private static final Duration LASTS = Duration.ofMillis(100);

@@ -30,7 +30,13 @@ public final class CpuThrottle implements Fault {
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS).by(Mechanism.CPU_LIMIT)
             .drawn(Role.CONDITION.of(2, LEADER, FOLLOWER, FOLLOWER).scaled("percent", 2, 20, ""))
-            .says("The targets get only a small share of one processor.");
+            .says("The targets get only a small share of one processor.",
+                    """
+                    It uses a cgroup below the node's own, which needs root or a delegated cpu controller. Under \
+                    cgroup v2 it enables that controller in the cgroups above for as long as it lasts. Otherwise it \
+                    alternates SIGSTOP and SIGCONT.
+                    Evidence: the node hits its quota, or it uses processor time and is seen stopped.
+                    """);
 
     private final Injection injection;
     private final boolean triesCgroup;

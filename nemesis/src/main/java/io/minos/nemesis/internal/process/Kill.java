@@ -38,7 +38,12 @@ public final class Kill implements Fault {
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
             .drawn(Role.OUTAGE.of(8, LEADER, LEADER, FOLLOWER, RANDOM, ALL, ALL))
-            .says("The targets are killed by SIGKILL, and started again on the same data.");
+            .says("The targets are killed by SIGKILL, and started again on the same data.",
+                    """
+                    A kill loses nothing that the node has written, even unsynced; use power-cut for that. Healing \
+                    waits up to 90 s for the node to respond, or only 5 s if a network fault or a pause is in force.
+                    Evidence: the process exits with status 137, and the node no longer responds.
+                    """);
 
     private static final int BY_SIGKILL = 128 + 9;
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);

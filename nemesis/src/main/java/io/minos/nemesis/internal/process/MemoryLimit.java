@@ -44,7 +44,15 @@ public final class MemoryLimit implements Fault {
             .traitsBy(parameters -> new FaultFacts(Set.of(), List.of("kill")))
             .by(Mechanism.MEMORY_LIMIT)
             .drawn(Role.OUTAGE.of(3, LEADER, LEADER, FOLLOWER).scaled("leave", 16, 2048, "KiB").ifDeclared())
-            .says("The targets may take only a little more memory; a node that the kernel kills is started again.");
+            .says("The targets may take only a little more memory; a node that the kernel kills is started again.",
+                    """
+                    The node moves into a cgroup of its own. It keeps the memory that it has, and may take as much \
+                    more as leave says, without swap. Files in a tmpfs do not count. At the limit the kernel reclaims \
+                    memory, and kills the node if it finds none. Healing starts such a node again.
+                    It needs root or a delegated memory controller. A hunt draws it only if promises.survives lists \
+                    it.
+                    Evidence: the kernel counts reclaim or an OOM kill in the node's cgroup.
+                    """);
 
     private static final String WHAT = "memory";
     private static final Duration EXIT_WITHIN = Duration.ofSeconds(2);

@@ -34,7 +34,10 @@ public final class Pause implements Fault {
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS)
             .drawn(Role.OUTAGE.of(7, LEADER, LEADER, LEADER, FOLLOWER, RANDOM))
-            .says("The targets are paused by SIGSTOP, and resumed.");
+            .says("The targets are paused by SIGSTOP, and resumed.",
+                    """
+                    Evidence: the process is stopped, and the node does not respond.
+                    """);
 
     /** A thread that waits for a slow disk stops when that has answered. */
     private static final Duration STATE_WITHIN = Duration.ofSeconds(20);

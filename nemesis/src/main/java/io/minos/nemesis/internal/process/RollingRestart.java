@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,7 +38,8 @@ public final class RollingRestart implements Fault {
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS)
             .drawn(Role.PROCEDURE.of(1.5, ALL, LEADER))
-            .says("Each target in turn is stopped gracefully, started again, and serves before the next.");
+            .says("Each target in turn is stopped gracefully, started again, and serves before the next.",
+                    SharedHelp.RESTART_EVIDENCE);
 
     /** All others served when the node was restarted, so that it is seldom in vain to wait for it. */
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(60);

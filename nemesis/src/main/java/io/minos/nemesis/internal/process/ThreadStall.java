@@ -43,7 +43,14 @@ public final class ThreadStall implements Fault {
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.STRACE)
             .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER))
-            .says("One busy thread of each target is stalled, while its other threads keep running.");
+            .says("One busy thread of each target is stalled, while its other threads keep running.",
+                    """
+                    The thread stops at its next system call and keeps its locks. Busy threads are chosen more often. \
+                    To choose one, set thread to a prefix of its name in /proc. A Go or Java process may stop \
+                    entirely when its garbage collector waits.
+                    It needs strace and the permission to debug processes.
+                    Evidence: the thread is stopped within 10 s, and others are not.
+                    """);
 
     private static final String WHAT = "thread-state";
     /** HotSpot's compilers are the busiest threads of a young JVM, and no request waits for them. */

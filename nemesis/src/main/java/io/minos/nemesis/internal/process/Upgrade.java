@@ -11,6 +11,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.SharedHelp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,14 @@ public final class Upgrade implements Fault {
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_VERSION)
             .notDrawn("needs several versions in --target")
-            .says("Each target in turn is restarted with another program on the same data; healing rolls it back.");
+            .says("Each target in turn is restarted with another program on the same data; healing rolls it back.",
+                    """
+                    The parameter to names the other program as --target does. With back: false, the nodes stay \
+                    upgraded.
+                    For the nodes of a Compose file, to names an image, as in image:NAME:TAG. The container is then \
+                    created anew, and only its volumes stay.
+                    """,
+                    SharedHelp.RESTART_EVIDENCE);
 
     /** Before data can go back, the store may have to write them in their old form. */
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);

@@ -23,7 +23,13 @@ public final class Surge implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.CLIENTS,
                     it -> new Surge(it.cluster().get(Surges.class), it.targets(), FACTOR.in(it.parameters())), FACTOR)
             .notDrawn("needs arrivals: open-loop, in a scenario file")
-            .says("Requests arrive at the targets factor times as fast as usual.");
+            .says("Requests arrive at the targets factor times as fast as usual.",
+                    """
+                    The scenario needs arrivals: open-loop. By default, all nodes are targets. The extra requests \
+                    come from the scenario's workloads, share its concurrency, and are retried like the others.
+                    Evidence: the targets were sent at least 1.5 times their usual requests, and an extra request \
+                    succeeded.
+                    """);
 
     /** The targets must have been sent this many times their usual requests. The smallest factor plans twice as many. */
     private static final double GROWTH_MIN = 1.5;

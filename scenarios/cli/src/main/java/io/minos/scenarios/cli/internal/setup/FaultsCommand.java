@@ -3,7 +3,6 @@ package io.minos.scenarios.cli.internal.setup;
 import io.minos.format.Typos;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.reports.internal.Resources;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.launch.internal.ClassPath;
 import io.minos.scenarios.launch.internal.IoPointLearning;
@@ -128,7 +127,7 @@ public final class FaultsCommand extends Subcommand {
         }
         table.toString().lines().forEach(lines::add);
         lines.add("");
-        for (String paragraph : explanation(kind)) {
+        for (String paragraph : kind.definition().help()) {
             TextTable wrapped = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
                     new Column(WIDTH, 0, Column.Overflow.WRAP));
             wrapped.indentWrappedLines = 0;
@@ -139,20 +138,6 @@ public final class FaultsCommand extends Subcommand {
         lines.add("");
         lines.add(ScenarioText.faults(List.of(kind.example())));
         return String.join("\n", lines);
-    }
-
-    /** Returns the paragraphs of {@code faults.txt} that apply to this kind. */
-    private static List<String> explanation(FaultKind kind) {
-        List<String> paragraphs = new ArrayList<>();
-        boolean applies = false;
-        for (String line : Resources.text(FaultsCommand.class, "faults.txt").replace("\n  ", " ").lines().toList()) {
-            if (line.startsWith("[")) {
-                applies = List.of(line.substring(1, line.length() - 1).split(" ")).contains(kind.text());
-            } else if (applies && !line.isEmpty()) {
-                paragraphs.add(line);
-            }
-        }
-        return paragraphs;
     }
 
     private static FaultKind kind(String name) {
