@@ -62,6 +62,8 @@ final class NextMoves {
     private final Deque<Candidate> queue = new ArrayDeque<>();
     private boolean isUrgentBlocked;
     private boolean hasRevisionMoves;
+    /** Whether an optional write cannot have made the next revision, but may have made a later one. */
+    private boolean mayFitLater;
 
     NextMoves(SearchState state, Candidate urgent, boolean isThorough, boolean hasWatches) {
         this.state = state;
@@ -79,10 +81,16 @@ final class NextMoves {
 
     /**
      * Finds the moves in which an optional write of one of these cells takes the place of another writer's revision.
+     * The first revision of a gap serves as well as any, unless the history shows that it is somebody else's.
      */
     NextMoves fillingGap(Collection<Cell> suspects) {
         hasRevisionMoves = true;
         suspects.forEach(cell -> state.candidates.optionalWriters(cell).forEach(this::consider));
+        complete();
+        long revision = state.store.revision();
+        if (mayFitLater && Objects.requireNonNull(state.candidates.hints).nextStop(revision) > revision + 1) {
+            consider(new Candidate(new CertificateStep.Advance(revision + 1), null, false, Footprint.NONE));
+        }
         return complete();
     }
 
@@ -176,6 +184,7 @@ final class NextMoves {
     private void blocked(Candidate candidate, Mismatch mismatch) {
         RecordedOperation operation = candidate.operation;
         if (operation != null && candidate.isDue) report(operation, mismatch);
+        mayFitLater |= !candidate.isDue && mismatch.field() == Mismatch.Field.GAP;
         boolean isOfRevision = mismatch.cell().equals(Cell.REVISION);
         boolean isEarly = isOfRevision && (operation == null || operation.refusal() == null);
         List<Cell> blamed = candidate.blamesAllCells && !isEarly ? cells(candidate) : List.of(mismatch.cell());

@@ -238,7 +238,9 @@ final class RevisionHints {
 
     private void sighted(String key, long revision, @Nullable KeyEntry entry) {
         NavigableMap<Long, Sighting> ofKey = sightings.get(key);
-        if (ofKey != null && revision > 0) ofKey.put(revision, new Sighting(revision, entry));
+        if (ofKey == null || revision <= 0) return;
+        ofKey.put(revision, new Sighting(revision, entry));
+        mentioned.add(revision); // A read of the past divides a gap, since a write may lie on either side of it.
     }
 
     /** Returns the revision that the store had before the first change that the history shows. */

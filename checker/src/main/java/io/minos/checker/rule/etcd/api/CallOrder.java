@@ -31,6 +31,7 @@ import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.store.Cell;
+import io.minos.verifier.internal.store.Mismatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -157,8 +158,10 @@ public final class CallOrder {
                 : Told.of(history).oldestAfter(history.operations().get(next).index());
         return indeterminate(recorded, Instruction.of(recorded.instruction(), execution -> {
             long made = execution.revision();
-            execution.require(made == execution.revisionBefore() || (made <= last && owners.isFree(made) && owners.inTime(operation, made)),
-                    Cell.REVISION, () -> "it cannot have made revision " + made);
+            if (made == execution.revisionBefore()) return;
+            execution.require(made <= last, Cell.REVISION, () -> "it had ended before revision " + made);
+            execution.require(owners.isFree(made) && owners.inTime(operation, made), Cell.REVISION, Mismatch.Field.GAP,
+                    () -> "it cannot have made revision " + made);
         }));
     }
 

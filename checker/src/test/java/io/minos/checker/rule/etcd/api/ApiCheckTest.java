@@ -15,6 +15,8 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.Seen;
 import io.minos.checker.history.Value;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
@@ -297,6 +299,23 @@ class ApiCheckTest {
         StatelessRules.check(History.of(events), ruling);
 
         assertThat(ruling.hasAnomalies()).isEqualTo(isWrong);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3, VALID", "false, 3, VALID", "true, 4, wrong-version", "false, 4, wrong-version"})
+    void a_write_that_no_response_shows_may_lie_anywhere_among_the_revisions_of_others(boolean isOwned, int version, String expected) {
+        ok("Put", put("a", "1"), "{}", 2);
+        ended(Event.Type.INFO, "Put", put("a", "unseen"), "timeout");
+        var other = new Action.Write("r/x", "1");
+        if (isOwned) add(other, Event.Type.OK, other, null, 3);
+        ok("Put", put("a", "3"), "{}", 9);
+        if (!isOwned) ok("Range", "{key:'~/a',revision:5}", "{kvs:[" + kv("a", "1", 2, 2, 1) + "],count:1}", 9);
+        readAll(9, kv("a", "3", 2, 9, version));
+        // A wrong response elsewhere keeps the run's certificate from deciding.
+        var read = new Action.Read("r/y", false, null);
+        add(read, Event.Type.OK, new Action.Read("r/y", false, new Seen(new Kv("r/y", "from nowhere"))), null, 9);
+
+        assertThat(found()).isEqualTo(expected);
     }
 
     @Test

@@ -9,7 +9,7 @@ public final class Mismatch extends RuntimeException {
     public enum Field {
         /** The revision in the header is one that the store has left behind, or has not reached. */
         REVISION,
-        /** No write is left that could bring the store to the revision in the header. */
+        /** No write is left that could bring the store to the revision in the header, or the write must come later. */
         GAP,
         /** A response shows what has changed at the next revision, and no write that is left fits all responses. */
         UNMADE_CHANGE,
