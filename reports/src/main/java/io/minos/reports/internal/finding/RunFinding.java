@@ -23,6 +23,11 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
     /** This joins a crash with the file whose lost data has caused it. */
     static final String LOST_FROM = ", with data lost from ";
 
+    /** Returns whether two ids are equal, or are of the same crash, and only one of them names a file. */
+    public static boolean mayBeSame(String id, String other) {
+        return id.equals(other) || id.startsWith(other + LOST_FROM) || other.startsWith(id + LOST_FROM);
+    }
+
     /**
      * The anomalies of a finding that have one cause and one fingerprint.
      *

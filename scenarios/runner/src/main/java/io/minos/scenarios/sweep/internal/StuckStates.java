@@ -1,5 +1,6 @@
 package io.minos.scenarios.sweep.internal;
 
+import io.minos.reports.internal.finding.RunFinding;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -55,11 +56,16 @@ final class StuckStates<T> {
     }
 
     void add(Stuck<T> state) {
-        if (provedSymptoms.contains(state.symptom())) {
+        if (provedSymptoms.stream().anyMatch(proved -> covers(proved, state.symptom())
+                && covers(state.symptom(), proved))) {
             repeats.accept(state.state());
         } else {
             held.add(state);
         }
+    }
+
+    private static boolean covers(Set<String> symptom, Set<String> other) {
+        return other.stream().allMatch(sign -> symptom.stream().anyMatch(own -> RunFinding.mayBeSame(own, sign)));
     }
 
     /** Notes that a state with this symptom did not recover within the bound of the check. */

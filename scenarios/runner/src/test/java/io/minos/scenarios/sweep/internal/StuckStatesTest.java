@@ -28,6 +28,15 @@ class StuckStatesTest {
     }
 
     @Test
+    void a_crash_is_waited_for_again_only_if_another_file_has_lost_data() {
+        stuck.prove(Set.of("crash: locked, with data lost from table"));
+        stuck.add(new StuckStates.Stuck<>("no file", Set.of("crash: locked")));
+        stuck.add(new StuckStates.Stuck<>("another file", Set.of("crash: locked, with data lost from index")));
+
+        assertThat(repeats).containsExactly("no file");
+    }
+
+    @Test
     void a_slow_store_gets_more_patience() {
         stuck.recoveredIn(Duration.ofSeconds(1));
         assertThat(stuck.patience()).contains(Duration.ofSeconds(4));
