@@ -1,7 +1,7 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;

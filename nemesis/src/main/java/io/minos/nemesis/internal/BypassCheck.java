@@ -4,6 +4,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.BypassWatch;
 import io.minos.nemesis.network.Way;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.minos.nemesis.internal;
 
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Processes;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

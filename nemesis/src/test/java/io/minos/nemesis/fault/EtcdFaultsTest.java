@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence.Weight;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.testkit.EtcdCluster;

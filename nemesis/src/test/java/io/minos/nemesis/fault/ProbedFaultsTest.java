@@ -3,7 +3,7 @@ package io.minos.nemesis.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.cluster.Capabilities;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.network.Way;

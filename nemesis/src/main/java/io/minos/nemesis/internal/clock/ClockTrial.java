@@ -4,7 +4,7 @@ import io.minos.nemesis.clock.Lie;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.WallClocks;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

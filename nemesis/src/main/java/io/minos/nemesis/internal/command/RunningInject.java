@@ -1,7 +1,7 @@
 package io.minos.nemesis.internal.command;
 
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Shell;
 import java.io.IOException;

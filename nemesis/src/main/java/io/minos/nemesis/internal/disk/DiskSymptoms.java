@@ -2,7 +2,7 @@ package io.minos.nemesis.internal.disk;
 
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.trigger.LogWatch;
 import io.minos.nemesis.internal.trigger.LogWatch.Sign;
 import java.time.Duration;

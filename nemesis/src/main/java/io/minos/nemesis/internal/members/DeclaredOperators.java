@@ -9,7 +9,7 @@ import io.minos.nemesis.fault.OperatorActions;
 import io.minos.nemesis.fault.OperatorActions.Request;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.minos.nemesis.internal.process;
 
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.NodeThreads;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.minos.nemesis.internal.surge;
 
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.minos.nemesis.internal.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.NamespaceNetwork;

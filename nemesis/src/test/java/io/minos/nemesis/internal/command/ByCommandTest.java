@@ -16,7 +16,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.testkit.ListRecorder;
 import io.minos.nemesis.testkit.PaperCluster;

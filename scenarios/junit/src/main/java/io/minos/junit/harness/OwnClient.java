@@ -7,7 +7,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.junit.CallFailedException;
 import io.minos.junit.StoreClient;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.container.internal.ComposeProject;

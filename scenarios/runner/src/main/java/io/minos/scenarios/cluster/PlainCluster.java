@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.client.HttpTransport;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.etcd.internal.GatewayProbe;

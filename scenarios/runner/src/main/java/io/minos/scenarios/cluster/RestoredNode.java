@@ -3,7 +3,7 @@ package io.minos.scenarios.cluster;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Operators;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Exec;

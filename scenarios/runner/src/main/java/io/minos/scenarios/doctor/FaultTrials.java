@@ -11,7 +11,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.StoreProgram;

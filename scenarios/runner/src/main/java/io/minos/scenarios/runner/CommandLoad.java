@@ -9,7 +9,7 @@ import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.checker.measure.assertion.TestTemplate;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;

@@ -2,8 +2,8 @@ package io.minos.scenarios.store;
 
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.detection;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.reports.Reports;
 import io.minos.scenarios.bench.internal.BenchProcess;
 import io.minos.scenarios.files.FileTrees;

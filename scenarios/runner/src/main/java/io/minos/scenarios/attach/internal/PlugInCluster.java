@@ -16,7 +16,7 @@ import io.minos.client.operation.Store;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.LeaderQuery;
 import io.minos.nemesis.cluster.Nodes;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.Caveats;

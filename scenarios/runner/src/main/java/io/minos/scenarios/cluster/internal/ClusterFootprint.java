@@ -1,10 +1,10 @@
 package io.minos.scenarios.cluster.internal;
 
 import io.minos.nemesis.cluster.Capabilities;
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.nemesis.process.InetSocket;
 import java.io.IOException;

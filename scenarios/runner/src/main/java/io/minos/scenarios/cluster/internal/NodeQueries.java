@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster.internal;
 
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.store.NodePlace;

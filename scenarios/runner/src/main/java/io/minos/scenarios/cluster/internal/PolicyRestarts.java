@@ -1,8 +1,8 @@
 package io.minos.scenarios.cluster.internal;
 
 import io.minos.nemesis.cluster.Processes;
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster.internal;
 
-import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.HostProcess;
 import io.minos.scenarios.store.internal.NodeQuery;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.internal.NodeResources;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Recorder;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.maelstrom.run.Journal;
 import io.minos.scenarios.maelstrom.workload.FinalReader;

@@ -4,7 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -13,7 +13,7 @@ import io.minos.client.internal.ForwardingStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashSet;

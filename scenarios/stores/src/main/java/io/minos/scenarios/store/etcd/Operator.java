@@ -9,7 +9,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.DeleteRangeRequest;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.store.Journal;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import io.minos.client.operation.Store;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.store.PrefixWatch;
 import io.minos.scenarios.store.internal.OutdatedVersions;
 import io.nats.client.api.ClusterInfo;

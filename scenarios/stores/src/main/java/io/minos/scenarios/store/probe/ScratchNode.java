@@ -5,7 +5,7 @@ import io.minos.client.GrpcEndpoint;
 import io.minos.client.GrpcTransport;
 import io.minos.client.Rpc;
 import io.minos.client.operation.KubernetesRequests;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.Ports;
 import io.minos.nemesis.process.TiedProcess;

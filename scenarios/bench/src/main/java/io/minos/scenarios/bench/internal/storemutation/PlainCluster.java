@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench.internal.storemutation;
 
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.bench.internal.BenchProcess;
 import io.minos.scenarios.bench.internal.plainstore.JsonSocket;
 import io.minos.scenarios.bench.internal.plainstore.PlainServer;

@@ -2,7 +2,7 @@ package io.minos.scenarios.bench.internal.storemutation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

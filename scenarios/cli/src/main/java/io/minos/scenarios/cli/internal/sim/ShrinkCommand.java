@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal.sim;
 
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.installation.Launcher;

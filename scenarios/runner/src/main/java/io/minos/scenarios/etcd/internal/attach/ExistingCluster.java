@@ -24,7 +24,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.LeaderQuery;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.ClusterState;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.Network;

@@ -10,7 +10,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.LoadPlan;

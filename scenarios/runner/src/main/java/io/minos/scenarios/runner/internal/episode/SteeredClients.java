@@ -11,7 +11,7 @@ import io.minos.checker.workload.shape.Shapes;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.runner.internal.recovery.ProbeClient;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;

@@ -6,7 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.client.operation.Operation;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.MomentSensor;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.Faults;

@@ -8,7 +8,7 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.internal.episode.EpisodeClients;

@@ -1,6 +1,5 @@
-package io.minos.nemesis.internal;
+package io.minos.nemesis.internal.threads;
 
-import io.minos.nemesis.internal.threads.Waits;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
