@@ -40,14 +40,6 @@ public final class SharedHelp {
             refuse to start. It may have forgotten its votes, so healing replaces it by a new member. If the store \
             cannot change its members, healing restarts the node without data.
             """;
-    public static final String DAMAGED_FILES = """
-            files is a pattern in the data directory, in which * also matches a slash. wipe deletes all matching \
-            files, and the other faults pick one. With stays: true, a node that responds remains a member with its \
-            damaged files. The simulator supports neither parameter.
-            Wrong responses after such damage are violations only if the store guarantees to detect it, as in \
-            promises: {detects: {bit-flip: ["*.blk"]}}. Spell the pattern exactly as the guarantee does. etcd detects \
-            a bit-flip in member/wal/*.wal and member/snap/*.snap.
-            """;
     public static final String REPLACEMENT = """
             With learner: true, the new member joins as a learner first.
             """;

@@ -22,6 +22,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.SharedHelp;
+import io.minos.nemesis.internal.etcd.EtcdHelp;
 import io.minos.nemesis.internal.etcd.QuotaFull;
 import io.minos.nemesis.internal.process.Kill;
 import io.minos.nemesis.internal.threads.Deadline;
@@ -53,14 +54,7 @@ public final class DiskFull implements Fault {
             .traits(FaultTrait.FILLS_DISK).by(Mechanism.SMALL_DISKS)
             .drawn(Role.PROCEDURE.of(2.5, LEADER, FOLLOWER).with("quota", "true", "true", "false").withoutLargeValues())
             .says("The targets' file systems or the store's quota are full, which Minos probes by writing 16 KiB.",
-                    """
-                    Each node has a tmpfs of cluster.disk bytes, which needs root or user namespaces. Minos fills it, \
-                    except for the bytes that leave gives. It never fills a plain directory: there it fills etcd's \
-                    quota, or skips the fault.
-                    With quota: true, Minos fills etcd's quota, restarts the targets, and checks the responses under \
-                    the NOSPACE alarm. The load must fit in the quota, which is a twelfth of cluster.disk unless the \
-                    scenario sets quota-backend-bytes.
-                    """,
+                    EtcdHelp.FULL_DISK,
                     SharedHelp.REFUSED_WRITES);
 
     public static final String PROBE_KEY = "minos/disk-full/probe";

@@ -23,6 +23,7 @@ import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.SharedHelp;
+import io.minos.nemesis.internal.etcd.EtcdHelp;
 import io.minos.nemesis.internal.members.MemberChange;
 import io.minos.nemesis.internal.members.Succession;
 import io.minos.nemesis.internal.process.Kill;
@@ -73,7 +74,7 @@ public final class LostFiles implements Fault {
             .traits(FaultTrait.CORRUPTS_FILES)
             .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("The targets restart with a flipped bit in an old log record, and are later replaced.",
-                    SharedHelp.DAMAGE, SharedHelp.DAMAGED_FILES, """
+                    SharedHelp.DAMAGE, EtcdHelp.DAMAGED_FILES, """
                     With stays: true, add the workload set. Minos then flips a bit in one of the set's recent \
                     elements, so that the final reads show whether the node serves the damaged value.
                     """,
@@ -85,7 +86,7 @@ public final class LostFiles implements Fault {
             .traits(FaultTrait.ERASES_FILES)
             .drawn(Role.EXCLUSIVE.of(2, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("The targets stop, their disks are wiped, and new members replace them.",
-                    SharedHelp.DAMAGE, SharedHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT,
+                    SharedHelp.DAMAGE, EtcdHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT,
                     SharedHelp.DAMAGE_EVIDENCE);
     public static final FaultDefinition TORN_END = kind(LostFiles::cut, BYTES, REMAINS, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
@@ -96,7 +97,7 @@ public final class LostFiles implements Fault {
                     The parameter bytes says how much the file loses. Or give remains, which says how much of it is \
                     left, such as 1 byte.
                     """,
-                    SharedHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
+                    EtcdHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
     public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
             .needs(Capability.PROCESSES, Capability.FILES)

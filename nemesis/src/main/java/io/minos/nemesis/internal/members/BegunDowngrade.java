@@ -8,6 +8,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.etcd.EtcdHelp;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -20,10 +21,7 @@ public record BegunDowngrade(Operators operators, String node) implements Fault 
             .needs(Capability.OPERATORS, Capability.DOWNGRADES)
             .drawn(Role.EXCLUSIVE.of(2, Aim.RANDOM))
             .says("An operator begins a downgrade, and later cancels it.",
-                    """
-                    It needs etcd 3.6 or newer. No node changes its program.
-                    Evidence: the cluster's version falls.
-                    """);
+                    EtcdHelp.DOWNGRADE);
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.etcd.EtcdHelp;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,12 +29,7 @@ public record Restore(Capabilities cluster, List<String> targets) implements Fau
             .needs(Capability.BACKUPS)
             .drawn(Role.EXCLUSIVE.of(0.7, RANDOM))
             .says("A snapshot of the targets is restored into a new node, which must hold what they held.",
-                    """
-                    The new node is a separate cluster on this machine, and logs to nodes/restored/. It must have the \
-                    original keys, values, revisions and leases. For etcd, etcdutl or etcdctl must be in the same \
-                    directory as etcd.
-                    Evidence: the new node serves reads, and has keys.
-                    """);
+                    EtcdHelp.RESTORE);
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
