@@ -477,11 +477,12 @@ public final class Hunt implements AutoCloseable {
         }
 
         private Optional<PooledRun<?>> choose() throws IOException {
-            if (runner.isMeasuring() && whyOver().isEmpty() && tried.add(PREPARATION_SEED)) {
+            boolean isMeasuring = runner.isMeasuring();
+            if (isMeasuring && whyOver().isEmpty() && tried.add(PREPARATION_SEED)) {
                 OpenRun first = begin(PREPARATION_SEED);
                 first.measures = true;
                 return Optional.of(first);
-            } else if (runner.isMeasuring() && open.stream().anyMatch(run -> run.measures)) {
+            } else if (isMeasuring && open.stream().anyMatch(run -> run.measures)) {
                 return Optional.empty();
             }
             Optional<Duration> budget = shrinkBudget();
