@@ -46,7 +46,8 @@ class OtherCommitOutputTest {
     private static List<String> commands() throws Exception {
         List<String> commands = new ArrayList<>(List.of("help all", "faults", "scenarios"));
         for (Class<?> type : Main.class.getAnnotation(Command.class).subcommands()) {
-            commands.add("help " + type.getAnnotation(Command.class).name());
+            String name = type.getAnnotation(Command.class).name();
+            commands.add(name.equals("help") ? name : name + " --help");
         }
         Stream.of(FaultKind.values()).forEach(kind -> commands.add("faults " + kind.text()));
         IntStream.rangeClosed(1, SEEDS).forEach(seed -> commands.add("hunt --dry-run --seed " + seed));
