@@ -235,6 +235,19 @@ class OnlyStepsExcuseTest {
         assertThat(store.script.judge(directory).verdict()).isEqualTo(isWrong ? Verdict.INVALID : Verdict.VALID);
     }
 
+    @ParameterizedTest
+    @CsvSource({"k/0/1, false", "k/0/2, true"})
+    void only_a_write_of_its_own_may_come_between_the_read_and_the_write_of_a_holder(String sender, boolean isWrong) {
+        String guard = "'key':'k/data','create':2,'fenced':true,'holder':";
+        Script script = new Script("").ok("lease-grant", "'lease':1,'ttl':600", "", 1)
+                .ok("lock-try", "'lock':'k/0/','key':'k/0/1','lease':1", "'entered':true,'create':2,'owner':" + kv("k/0/1", "", 2, 2, 1, 1), 2)
+                .timeOut("guarded-write", guard + "'" + sender + "','value':'a'")
+                .ok("guarded-read", "'key':'k/data','holder':'k/0/1'", "'kv':null", 2)
+                .ok("guarded-write", guard + "'k/0/1','value':'b'", "'succeeded':true,'prev':" + kv("k/data", "a", 3, 3, 1, 0), 4);
+
+        assertThat(check(script.judge(directory), "lock").verdict() == Verdict.INVALID).isEqualTo(isWrong);
+    }
+
     @Test
     void a_lease_is_lost_together_with_its_key() {
         Function<Boolean, Judgement> run = comesBack -> new Script(NOT_DURABLE).ok("lease-grant", "'lease':1,'ttl':600", "")

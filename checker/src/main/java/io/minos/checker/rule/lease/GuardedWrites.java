@@ -11,8 +11,10 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +87,10 @@ final class GuardedWrites {
     /** Between a holder's read and his next write nobody else may write. */
     private static void between(String kind, List<Operation> ofKey, Map<Long, Anomaly> into) {
         Map<String, Operation> lastRead = new HashMap<>();
+        Set<List<String>> sent = new HashSet<>();
+        for (Operation operation : ofKey) {
+            if (operation.action() instanceof GuardedWrite write) sent.add(List.of(write.holder(), write.value()));
+        }
         for (Operation operation : ofKey) {
             if (operation.action() instanceof GuardedRead read) {
                 if (operation.ok()) lastRead.put(read.holder(), operation);
@@ -94,6 +100,9 @@ final class GuardedWrites {
                 if (before == null || before.completed() > operation.index() || !Boolean.TRUE.equals(write.succeeded())) continue;
                 Seen read = ((GuardedRead) before.action()).seen();
                 if (read == null || write.prev() == null || read.mod() == write.prev().mod()) continue;
+                // Another write of the holder's own may come between, such as one that has timed out.
+                String overwritten = write.prev().value();
+                if (overwritten != null && sent.contains(List.of(write.holder(), overwritten))) continue;
                 into.putIfAbsent(operation.index(), anomaly(kind, write.key(), operation.describe() + " overwrote " + write.prev() + ", which another client wrote after the holder had read " + read + ".", before, operation,
                         "It follows that " + write.holder() + " did not hold the lock throughout."));
             }
