@@ -236,12 +236,13 @@ class OnlyStepsExcuseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"k/0/1, false", "k/0/2, true"})
-    void only_a_write_of_its_own_may_come_between_the_read_and_the_write_of_a_holder(String sender, boolean isWrong) {
+    @CsvSource({"k/0/1, info, false", "k/0/2, info, true", "k/0/1, fail, true"})
+    void only_a_write_of_its_own_may_come_between_the_read_and_the_write_of_a_holder(String sender, String end, boolean isWrong) {
         String guard = "'key':'k/data','create':2,'fenced':true,'holder':";
+        String between = guard + "'" + sender + "','value':'a'";
         Script script = new Script("").ok("lease-grant", "'lease':1,'ttl':600", "", 1)
                 .ok("lock-try", "'lock':'k/0/','key':'k/0/1','lease':1", "'entered':true,'create':2,'owner':" + kv("k/0/1", "", 2, 2, 1, 1), 2)
-                .timeOut("guarded-write", guard + "'" + sender + "','value':'a'")
+                .line("700", "invoke", "guarded-write", between, "").line("700", end, "guarded-write", between, ",'error':'timeout'")
                 .ok("guarded-read", "'key':'k/data','holder':'k/0/1'", "'kv':null", 2)
                 .ok("guarded-write", guard + "'k/0/1','value':'b'", "'succeeded':true,'prev':" + kv("k/data", "a", 3, 3, 1, 0), 4);
 

@@ -11,12 +11,11 @@ import io.minos.checker.history.Seen;
 import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What holders of locks did to what the locks guard, and where they got in each other's way. */
@@ -87,10 +86,8 @@ final class GuardedWrites {
     /** Between a holder's read and his next write nobody else may write. */
     private static void between(String kind, List<Operation> ofKey, Map<Long, Anomaly> into) {
         Map<String, Operation> lastRead = new HashMap<>();
-        Set<List<String>> sent = new HashSet<>();
-        for (Operation operation : ofKey) {
-            if (operation.action() instanceof GuardedWrite write) sent.add(List.of(write.holder(), write.value()));
-        }
+        Map<String, List<Operation>> writes = ofKey.stream().filter(one -> one.action() instanceof GuardedWrite && !one.failed())
+                .collect(Collectors.groupingBy(GuardedWrites::holder));
         for (Operation operation : ofKey) {
             if (operation.action() instanceof GuardedRead read) {
                 if (operation.ok()) lastRead.put(read.holder(), operation);
@@ -100,13 +97,19 @@ final class GuardedWrites {
                 if (before == null || before.completed() > operation.index() || !Boolean.TRUE.equals(write.succeeded())) continue;
                 Seen read = ((GuardedRead) before.action()).seen();
                 if (read == null || write.prev() == null || read.mod() == write.prev().mod()) continue;
-                // Another write of the holder's own may come between, such as one that has timed out.
-                String overwritten = write.prev().value();
-                if (overwritten != null && sent.contains(List.of(write.holder(), overwritten))) continue;
+                if (writes.getOrDefault(write.holder(), List.of()).stream().anyMatch(own -> mayLieBetween(own, before, operation))) continue;
                 into.putIfAbsent(operation.index(), anomaly(kind, write.key(), operation.describe() + " overwrote " + write.prev() + ", which another client wrote after the holder had read " + read + ".", before, operation,
                         "It follows that " + write.holder() + " did not hold the lock throughout."));
             }
         }
+    }
+
+    /** Returns whether another write of the holder can have left the value that this write has overwritten. */
+    private static boolean mayLieBetween(Operation own, Operation read, Operation write) {
+        GuardedWrite sent = (GuardedWrite) own.action();
+        Seen overwritten = ((GuardedWrite) write.action()).prev();
+        return own.index() != write.index() && own.index() < write.completed() && (own.indefinite() || own.completed() > read.index())
+                && !Boolean.FALSE.equals(sent.succeeded()) && overwritten != null && sent.value().equals(overwritten.value());
     }
 
     private static Anomaly anomaly(String kind, String key, String summary, Operation one, Operation other, String conclusion) {
