@@ -58,7 +58,7 @@ public record Baseline(String file, String today, List<Accepted> entries) {
 
         /** A crash has no file in its name if several have lost data, so it may be the crash of any entry's file. */
         private boolean isCalled(String name) {
-            return finding.equals(name) || finding.startsWith(name + RunFinding.LOST_FROM);
+            return finding.equals(name) || RunFinding.addsFile(finding, name);
         }
 
         /** Returns whether the entry is about this finding, even if it does not accept all of it. */

@@ -25,7 +25,12 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
 
     /** Returns whether two ids are equal, or are of the same crash, and only one of them names a file. */
     public static boolean mayBeSame(String id, String other) {
-        return id.equals(other) || id.startsWith(other + LOST_FROM) || other.startsWith(id + LOST_FROM);
+        return id.equals(other) || addsFile(id, other) || addsFile(other, id);
+    }
+
+    /** Returns whether an id is that of the other crash with the name of a file. */
+    static boolean addsFile(String id, String other) {
+        return id.startsWith(other + LOST_FROM);
     }
 
     /**

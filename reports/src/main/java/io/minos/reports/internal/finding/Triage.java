@@ -78,7 +78,7 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
     /** A power cut that has damaged several files names none, and is no further bug beside a run that names one. */
     private static void foldCrashesWithoutFile(Map<List<String>, Item> items) {
         for (Item vague : List.copyOf(items.values())) {
-            items.values().stream().filter(named -> named.id().startsWith(vague.id() + RunFinding.LOST_FROM)
+            items.values().stream().filter(named -> RunFinding.addsFile(named.id(), vague.id())
                     && named.finding().store().equals(vague.finding().store())).findFirst().ifPresent(named -> {
                         vague.runs().stream().filter(run -> !named.runs().contains(run)).forEach(named.runs()::add);
                         items.values().remove(vague);
