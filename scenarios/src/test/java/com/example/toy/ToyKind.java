@@ -9,6 +9,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreKind;
@@ -16,7 +17,6 @@ import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +58,8 @@ public final class ToyKind implements StoreKind, StoreProgram {
 
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String owner = node.peers().keySet().iterator().next();
-        return List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), ToyServer.class.getName(),
+        return JavaCommand.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), ToyServer.class.getName(),
                 Integer.toString(node.client().getPort()), Integer.toString(node.peer().getPort()),
                 node.name().equals(owner) ? "0" : Integer.toString(node.peers().get(owner).getPort()));
     }

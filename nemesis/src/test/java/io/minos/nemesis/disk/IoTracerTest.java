@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.disk.IoRule.Effect;
 import io.minos.nemesis.process.HostNeed;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.Signal;
 import io.minos.nemesis.testkit.Tracers;
@@ -95,8 +96,8 @@ final class IoTracerTest {
         Optional<String> missing = HostNeed.missingHere(IoTracer::missing);
         assumeTrue(missing.isEmpty(), () -> "skipped: tracing " + missing.orElseThrow());
         data = Files.createDirectory(directory.toRealPath().resolve("data"));
-        writer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xint",
-                "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Writer.class.getName())
+        writer = new ProcessBuilder(JavaCommand.of("-Xint",
+                "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Writer.class.getName()))
                 .directory(data.toFile()).start();
         assertThat(writer.inputReader().readLine()).isEqualTo("ready");
     }

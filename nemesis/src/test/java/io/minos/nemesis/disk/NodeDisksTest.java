@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
@@ -152,8 +153,8 @@ final class NodeDisksTest {
             case PLAIN -> { }
         }
         Path disks = directory.resolve("disks");
-        Process owner = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx32m",
-                "-cp", System.getProperty("java.class.path"), DiskOwner.class.getName(), kind.name(), disks.toString()).redirectErrorStream(true).start();
+        Process owner = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Xmx32m",
+                "-cp", System.getProperty("java.class.path"), DiskOwner.class.getName(), kind.name(), disks.toString())).redirectErrorStream(true).start();
         String said = owner.inputReader(StandardCharsets.UTF_8).readLine();
         assertThat(said).isEqualTo("open");
         assertThat(holders(disks)).isNotEmpty();

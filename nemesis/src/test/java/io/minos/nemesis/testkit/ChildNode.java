@@ -1,15 +1,14 @@
 package io.minos.nemesis.testkit;
 
 import io.minos.nemesis.network.Ports;
+import io.minos.nemesis.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A {@link TinyNode} as a process of its own; every answer has a deadline. */
 public final class ChildNode implements AutoCloseable {
@@ -42,8 +41,8 @@ public final class ChildNode implements AutoCloseable {
     }
 
     public static List<String> command(int port) {
-        return Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xshare:auto", "-XX:TieredStopAtLevel=1", "-Xmx32m",
-                "-cp", System.getProperty("java.class.path"), TinyNode.class.getName(), Integer.toString(port)).toList();
+        return JavaCommand.of("-Xshare:auto", "-XX:TieredStopAtLevel=1", "-Xmx32m",
+                "-cp", System.getProperty("java.class.path"), TinyNode.class.getName(), Integer.toString(port));
     }
 
     private String nextLine() throws Exception {

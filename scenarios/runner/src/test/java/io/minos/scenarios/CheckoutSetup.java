@@ -1,5 +1,6 @@
 package io.minos.scenarios;
 
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.installation.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,9 +30,9 @@ public final class CheckoutSetup implements LauncherSessionListener {
             Stream.of(directory, arguments).forEach(path -> path.toFile().deleteOnExit());
             Stream<String> modules = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                     .filter(flag -> flag.startsWith("--") || flag.startsWith("-Dchronicle."));
-            Files.write(arguments, Stream.concat(modules, Stream.of("-XX:TieredStopAtLevel=1", "-cp",
+            Files.write(arguments, Stream.concat(modules, Stream.of("-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-cp",
                     '"' + System.getProperty("java.class.path") + '"', "io.minos.node.runtime.Main")).toList());
-            return System.getProperty("java.home") + "/bin/java @" + arguments;
+            return JavaCommand.PROGRAM + " @" + arguments;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,6 +25,7 @@ import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
@@ -188,9 +189,8 @@ class AttachTest {
     @ParameterizedTest
     @CsvSource({"rm, Healed: f1 (command of n2).", "rmm, Fault f1 (command of n2) is NOT HEALED: n2: exit status 127"})
     void an_interrupted_experiment_ends_with_the_state_of_its_fault_and_a_report(String heal, String state) throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process minos = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
-                marking(heal, heal, "50s"), "--attach", urls(), "--yes", "--out", directory.resolve(heal).toString()).redirectErrorStream(true).start();
+        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
+                marking(heal, heal, "50s"), "--attach", urls(), "--yes", "--out", directory.resolve(heal).toString())).redirectErrorStream(true).start();
         try (var said = minos.inputReader()) {
             await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(directory.resolve(heal + ".mark")));
             minos.toHandle().destroy();
@@ -241,9 +241,8 @@ class AttachTest {
     @Test
     void an_interrupted_run_leaves_nothing_and_what_a_killed_one_leaves_hangs_on_its_lease() throws Exception {
         List<KeyValue> before = keys("r/");
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process minos = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
-                scenario("interrupted", 60, ""), "--attach", urls(), "--out", directory.resolve("interrupted").toString()).redirectErrorStream(true).start();
+        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
+                scenario("interrupted", 60, ""), "--attach", urls(), "--out", directory.resolve("interrupted").toString())).redirectErrorStream(true).start();
         try (var said = minos.inputReader()) {
             while (keys("minos/").size() < 50) {
                 assertThat(minos.isAlive()).isTrue();

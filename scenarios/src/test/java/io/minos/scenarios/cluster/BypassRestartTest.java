@@ -8,6 +8,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
@@ -74,8 +75,7 @@ class BypassRestartTest {
         List<String> trial = new ArrayList<>(command);
         trial.addAll(NamespacePrivileges.granting(List.of("true")));
         assumeTrue(catchThrowable(() -> Exec.of(trial).output()) == null, "needs user namespaces");
-        command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(run("$2", "$2"));
         Path said = directory.resolve("said");
 

@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.serve.ReportServer;
 import io.minos.scenarios.ScenarioRun;
 import io.minos.scenarios.cli.Main;
@@ -171,7 +172,7 @@ public final class ResourceLevelsTest {
         Path file = scenario("embedded: true, adapter: perl adapter.pl");
         Path console = directory.resolve("console");
         Process minos = new ProcessBuilder("sh", "-c", "ulimit -n 300; exec \"$@\"", "-",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                JavaCommand.PROGRAM, "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1",
                 "-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
                 "-cp", System.getProperty("java.class.path"), Main.class.getName(),
                 "run", file.toString(), "--concurrency", "100", "--out", directory + "/run")

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.manual.Manual;
@@ -126,8 +127,7 @@ final class CorpusEntry {
 
     /** Returns the exit code of a command. It runs in a JVM of its own, because stored files name relative paths. */
     int minos(String words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+        List<String> command = new ArrayList<>(JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
                 "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
                 "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED", "-Dminos.home=" + Manual.ROOT,
                 "-cp", System.getProperty("java.class.path"), Main.class.getName()));

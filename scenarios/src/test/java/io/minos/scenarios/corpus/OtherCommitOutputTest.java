@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.Transcript;
 import io.minos.scenarios.files.FileTrees;
@@ -68,9 +69,9 @@ class OtherCommitOutputTest {
         try (InputStream bytes = Transcript.class.getResourceAsStream("/" + file)) {
             Files.write(OUT.resolve("classes").resolve(file), bytes.readAllBytes());
         }
-        var text = new StringBuilder(Exec.of(System.getProperty("java.home") + "/bin/java", "-Dminos.home=" + checkout,
+        var text = new StringBuilder(Exec.of(JavaCommand.of("-Dminos.home=" + checkout,
                 "-cp", "classes:" + checkout.resolve("scenarios/target/lib/*"), Transcript.class.getName(),
-                commands.toString()).in(OUT).within(Duration.ofMinutes(20)).tied().output());
+                commands.toString())).in(OUT).within(Duration.ofMinutes(20)).tied().output());
         try (Stream<Path> files = Files.walk(OUT.resolve("again"))) {
             for (Path result : files.filter(one -> one.endsWith("result.json")).sorted().toList()) {
                 text.append("\n").append(OUT.relativize(result)).append("\n").append(Files.readString(result));

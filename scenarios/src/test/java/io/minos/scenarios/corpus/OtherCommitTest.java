@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import java.io.File;
@@ -109,7 +110,7 @@ class OtherCommitTest {
 
     /** A generator gets a JVM of its own, because its module's tests register workloads that must not appear here. */
     private static void export(String module, String generator) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-cp",
+        List<String> command = new ArrayList<>(JavaCommand.of("-cp",
                 String.join(File.pathSeparator, "target/test-classes", "target/classes",
                         System.getProperty("java.class.path"))));
         Stream.of("minos.seed", "minos.deep", "minos.histories").filter(System.getProperties()::containsKey)

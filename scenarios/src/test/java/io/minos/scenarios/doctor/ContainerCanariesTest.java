@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +32,7 @@ class ContainerCanariesTest {
     private static String minos(List<String> options, String... arguments) {
         List<String> command = new ArrayList<>(List.of(CONTAINER.toString()));
         command.addAll(options);
-        command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Dminos.home=" + System.getProperty("minos.home"),
+        command.addAll(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Dminos.home=" + System.getProperty("minos.home"),
                 "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
         return Exec.ask(command, Duration.ofSeconds(180)).text().replaceAll(" +", " ");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Main;
 import java.io.File;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class KernelDoctorTest {
 
     private static String doctor(String path) {
         return Exec.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env", "PATH=" + path,
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
+                JavaCommand.PROGRAM, "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-cp",
                 System.getProperty("java.class.path"), Main.class.getName(), "doctor"), Duration.ofSeconds(120)).text()
                 .replaceAll(" +", " ");
     }

@@ -2,6 +2,7 @@ package io.minos.scenarios.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class LauncherProcessTest {
     Path directory;
 
     private static ProcessBuilder main(List<String> flags, String... arguments) {
-        List<String> words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
+        List<String> words = new ArrayList<>(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Xshare:auto"));
         words.addAll(flags);
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         words.addAll(List.of(arguments));

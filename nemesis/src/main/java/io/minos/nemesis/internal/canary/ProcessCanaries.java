@@ -11,6 +11,7 @@ import io.minos.nemesis.internal.process.ThreadStall;
 import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.ProcFs;
 import java.io.IOException;
@@ -138,8 +139,8 @@ final class ProcessCanaries {
         try (InputStream bytes = Objects.requireNonNull(ClockReader.class.getResourceAsStream("/" + name))) {
             Files.copy(bytes, copy);
         }
-        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xint", "-Xmx16m",
-                "-Xlog:disable", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", directory.toString(),
+        return JavaCommand.of("-Xint", "-Xmx16m",
+                "-Xlog:disable", "-XX:+UseSerialGC", "-cp", directory.toString(),
                 ClockReader.class.getName());
     }
 }

@@ -18,6 +18,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.testkit.ListRecorder;
 import io.minos.nemesis.testkit.PaperCluster;
 import io.minos.nemesis.testkit.Vpn;
@@ -286,8 +287,8 @@ final class ByCommandTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void what_is_broken_when_minos_is_ended_is_mended_first_or_if_it_is_killed_afterwards(boolean killed) throws Exception {
-        Process minos = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx64m",
-                "-cp", System.getProperty("java.class.path"), Ended.class.getName(), directory.toString())
+        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Xmx64m",
+                "-cp", System.getProperty("java.class.path"), Ended.class.getName(), directory.toString()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var said = minos.inputReader()) {
             assertThat(said.lines().anyMatch("broken"::equals)).as("beside what is logged").isTrue();

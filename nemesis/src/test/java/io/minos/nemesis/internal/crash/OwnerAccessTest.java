@@ -2,6 +2,7 @@ package io.minos.nemesis.internal.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class OwnerAccessTest {
         Files.setPosixFilePermissions(locked, PosixFilePermissions.fromString("--x------"));
         List<String> command = new ArrayList<>(Files.isReadable(locked)
                 ? List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all") : List.of());
-        command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+        command.addAll(JavaCommand.of("-cp",
                 System.getProperty("java.class.path"), Unprivileged.class.getName(),
                 directory.resolve("data").toString(), directory.resolve("copy").toString()));
         Path log = directory.resolve("log");

@@ -12,6 +12,7 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
@@ -188,9 +189,8 @@ final class MemoryLimitTest {
     @Test
     void the_cgroup_is_removed_when_minos_is_killed() throws IOException {
         String before = cgroups();
-        Process minos = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Injector.class.getName(),
-                Long.toString(shell().pid())).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Injector.class.getName(),
+                Long.toString(shell().pid()))).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         Path cgroup;
         try {
             await().until(() -> minos.getInputStream().available() > 0 || !minos.isAlive());

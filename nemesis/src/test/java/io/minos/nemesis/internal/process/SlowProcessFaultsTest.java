@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.Signal;
@@ -137,8 +138,7 @@ final class SlowProcessFaultsTest {
     }
 
     private Process java(Class<?> main, String... arguments) throws IOException {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command = new ArrayList<>(List.of(java.toString(),
+        List<String> command = new ArrayList<>(JavaCommand.of(
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
                 main.getName()));
         command.addAll(List.of(arguments));

@@ -66,7 +66,7 @@ class SimulatedClusterTest {
 
     /** Interpreted there, and compiled here: arithmetic must not depend on that. */
     private static List<String> eventHashes(Path java, long... seeds) throws Exception {
-        List<String> command = new ArrayList<>(List.of(java.resolve("bin/java").toString(), "-Xint", "-cp", System.getProperty("java.class.path"), EventHash.class.getName()));
+        List<String> command = new ArrayList<>(List.of(java.resolve("bin/java").toString(), "-Xint", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path"), EventHash.class.getName()));
         LongStream.of(seeds).mapToObj(String::valueOf).forEach(command::add);
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();

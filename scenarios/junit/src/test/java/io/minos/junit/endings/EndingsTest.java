@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import java.io.File;
@@ -136,7 +137,7 @@ class EndingsTest {
 
     private List<String> commandLine(Command command) {
         if (command != Command.JUNIT) return minosLine(command.words + " --out " + out);
-        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+        return JavaCommand.of("-XX:TieredStopAtLevel=1",
                 "-cp", System.getProperty("java.class.path"), DrivenStore.class.getName(), out.toString());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
@@ -86,8 +87,8 @@ class NodeContainmentTest {
 
     @Test
     void a_node_outlives_the_thread_that_started_it_and_nothing_of_it_the_harness() throws Exception {
-        Process harness = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), Harness.class.getName(), directory.resolve("n1.log").toString())
+        Process harness = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1",
+                "-cp", System.getProperty("java.class.path"), Harness.class.getName(), directory.resolve("n1.log").toString()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (BufferedReader said = harness.inputReader()) {
             awaitTree(Long.parseLong(said.readLine()), 3);

@@ -3,6 +3,7 @@ package io.minos.sql.internal.attach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.store.AttachableStore;
@@ -120,8 +121,8 @@ final class Bystander implements AutoCloseable {
         Path out = Files.createTempDirectory(directory, "run");
         Path console = directory.resolve("console.txt");
         Process minos = start(console, Stream.concat(
-                Stream.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-cp",
-                        System.getProperty("java.class.path"), Main.class.getName()),
+                JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp",
+                        System.getProperty("java.class.path"), Main.class.getName()).stream(),
                 run(urls, "2m", out).stream()).toList());
         eventually(() -> assertThat(out.resolve("history.jsonl")).content().hasSizeGreaterThan(30_000));
         minos.destroy();

@@ -1,5 +1,6 @@
 package io.minos.scenarios.bench.mutation;
 
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.launch.internal.MaelstromFront;
@@ -90,8 +91,8 @@ final class TrueRuns {
     }
 
     private static LongFunction<RunSeries.Part> maelstrom(String workload, boolean partitions) {
-        String program = Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).map(RunFacts::quoted).collect(Collectors.joining(" "));
+        String program = JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
         var nodes = new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
                 MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
                 MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0));

@@ -5,6 +5,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.format.output.Secrets;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.NamespacePrivileges;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.ClusterSpec;
@@ -109,7 +110,7 @@ public final class RootlessRun {
         String arguments = line.substring(Launcher.command("").length())
                 + " --out=" + RunFacts.quoted(directory.toString());
         List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+                JavaCommand.PROGRAM));
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(progress.relayOptions());
         Launcher.mutant().ifPresent(bug -> words.add("-D" + Launcher.MUTANT_PROPERTY + "=" + bug));

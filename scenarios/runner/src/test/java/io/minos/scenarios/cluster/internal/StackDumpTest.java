@@ -11,6 +11,7 @@ import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.DefaultSignals;
 import io.minos.nemesis.process.Exec;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -70,7 +71,7 @@ class StackDumpTest {
 
     @Test
     void a_jvm_shows_its_threads_and_lives_on() throws IOException {
-        Process jvm = start(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:-UsePerfData",
+        Process jvm = start(JavaCommand.PROGRAM, "-XX:-UsePerfData",
                 "-cp", Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
                 Waiter.class.getName());
         try {
@@ -83,7 +84,7 @@ class StackDumpTest {
 
     @Test
     void the_summary_of_a_jvm_names_the_thread_that_waits_for_a_lock_and_the_one_that_holds_it() throws IOException {
-        Process jvm = start(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:-UsePerfData",
+        Process jvm = start(JavaCommand.PROGRAM, "-XX:-UsePerfData",
                 "-cp", Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
                 LockHolder.class.getName());
         try {

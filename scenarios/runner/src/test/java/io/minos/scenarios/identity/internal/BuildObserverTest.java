@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.TiedProcess;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.files.FileTrees;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class BuildObserverTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAVA = JavaCommand.PROGRAM;
 
     @TempDir
     private static Path compiled;
@@ -128,7 +129,7 @@ class BuildObserverTest {
     }
 
     private BuildSource source(String script, String... listed) {
-        List<String> command = List.of("sh", "-c", script.replace("java ", JAVA + " -XX:TieredStopAtLevel=1 "));
+        List<String> command = List.of("sh", "-c", script.replace("java ", JAVA + " -XX:-UsePerfData -XX:TieredStopAtLevel=1 "));
         return source(command, listed);
     }
 

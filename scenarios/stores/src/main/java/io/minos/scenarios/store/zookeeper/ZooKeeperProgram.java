@@ -4,6 +4,7 @@ import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -81,7 +82,7 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
             settings.add("server." + number(names, name) + "=" + (itself ? name : host(ports.get(0))) + ":" + ports.get(0).getPort() + ":" + ports.get(1).getPort());
         }
         new TreeMap<>(flags).forEach((setting, value) -> settings.add(setting + "=" + value));
-        return List.of("sh", "-c", IoTracer.START_SCRIPT + START, "zookeeper-node", Path.of(System.getProperty("java.home"), "bin", "java").toString(), installation.classPath(),
+        return List.of("sh", "-c", IoTracer.START_SCRIPT + START, "zookeeper-node", JavaCommand.PROGRAM, installation.classPath(),
                 node.data().toString(), Integer.toString(number(names, node.name())), String.join("\n", hosts), String.join("\n", settings));
     }
 

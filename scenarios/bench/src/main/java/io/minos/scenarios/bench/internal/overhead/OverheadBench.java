@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.internal.overhead;
 
 import io.minos.checker.judge.JudgementFile;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
@@ -124,7 +125,7 @@ public final class OverheadBench {
         try (InputStream in = EmptyProgram.class.getResourceAsStream("/" + file)) {
             Files.copy(in, scratch.resolve(file));
         }
-        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", scratch.toString(),
+        return JavaCommand.of("-cp", scratch.toString(),
                 EmptyProgram.class.getName());
     }
 }

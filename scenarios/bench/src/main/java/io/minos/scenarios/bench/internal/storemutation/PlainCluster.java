@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.internal.storemutation;
 
 import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.bench.internal.BenchProcess;
 import io.minos.scenarios.bench.internal.plainstore.JsonSocket;
 import io.minos.scenarios.bench.internal.plainstore.PlainServer;
@@ -53,8 +54,8 @@ final class PlainCluster implements AutoCloseable {
     JsonSocket start() throws IOException, InterruptedException {
         String id = Integer.toString(nodes.size() + 1);
         Path log = Files.writeString(directory.resolve("n" + id + ".log"), "");
-        var node = new BenchProcess(List.of(StoreBuilds.JAVA, "-Xmx256m", "-Xrs", "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", classPath, PlainServer.class.getName(), id,
+        var node = new BenchProcess(JavaCommand.of("-Xmx256m", "-Xrs", "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1", "-cp", classPath, PlainServer.class.getName(), id,
                 directory.resolve("n" + id).toString(), HOST, "0", "0", HOST, primaryPort), Map.of(), log, START_MAX);
         nodes.add(node);
         Deadline deadline = Deadline.after(START_MAX);

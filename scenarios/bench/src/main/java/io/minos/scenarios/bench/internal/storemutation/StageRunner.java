@@ -3,6 +3,7 @@ package io.minos.scenarios.bench.internal.storemutation;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.bench.internal.storemutation.TrialLedger.Fate;
 import io.minos.scenarios.bench.internal.storemutation.TrialLedger.Result;
 import io.minos.scenarios.console.internal.ExitCodes;
@@ -93,7 +94,7 @@ final class StageRunner {
 
     private void write(Path file, String build, StoreStage stage, List<String> without) throws IOException {
         ObjectNode scenario = stage.without(without);
-        scenario.putObject("parameters").put("java", StoreBuilds.JAVA).put("classes", builds.classPath(build))
+        scenario.putObject("parameters").put("java", JavaCommand.PROGRAM).put("classes", builds.classPath(build))
                 .put("adapter", builds.adapter().toString()).put("coverage", coverage(stage).toString());
         StoreStage.YAML.writeValue(file.toFile(), scenario);
     }

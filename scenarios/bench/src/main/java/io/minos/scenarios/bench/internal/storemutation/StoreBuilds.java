@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.internal.storemutation;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.bench.internal.BenchProcess;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -19,7 +20,6 @@ final class StoreBuilds {
     static final String ORIGINAL = "original";
     static final String PROBED = "probed";
     static final String INDEX = "mutants.json";
-    static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private final Path directory;
     private final List<StoreMutant> mutants;
@@ -41,7 +41,7 @@ final class StoreBuilds {
         }
         Files.write(directory.resolve("gson.jar"), Files.readAllBytes(libraries.resolve("gson.jar")));
         Files.write(adapter(), resource("adapter.pl"));
-        List<String> command = List.of(JAVA, "-XX:TieredStopAtLevel=1", "-cp",
+        List<String> command = JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp",
                 libraries.resolve("pitest.jar") + ":" + System.getProperty("java.class.path"),
                 getClass().getPackageName() + ".MutantGenerator",
                 module.resolve("src/main/java/" + StoreMutant.PACKAGE).toString(), directory.toString());

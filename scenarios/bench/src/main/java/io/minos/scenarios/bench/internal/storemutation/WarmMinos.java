@@ -3,6 +3,7 @@ package io.minos.scenarios.bench.internal.storemutation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,10 +28,10 @@ final class WarmMinos implements AutoCloseable {
         Files.createDirectories(loop.getParent());
         Files.write(loop, StoreBuilds.resource(loop.getFileName().toString()));
         // An older Minos needs minos.untilEvidence to go on with a load until it has its evidence.
-        builder = new ProcessBuilder(StoreBuilds.JAVA, "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m",
+        builder = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m",
                 "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable",
                 "-Dminos.home=" + checkout, "-Dminos.untilEvidence=true", "-cp", directory + ":" + jars + "/*",
-                CommandLoop.class.getName())
+                CommandLoop.class.getName()))
                 .redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve("errors.log").toFile()));
     }
 

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.runner.internal.InstalledKnossos;
@@ -72,8 +73,7 @@ class SetupKnossosTest {
     }
 
     private Ended minos(String words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dminos.command=minos", "-cp",
+        List<String> command = new ArrayList<>(JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dminos.command=minos", "-cp",
                 System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(words.split(" ")));
         Path output = home.resolve("output");
