@@ -221,18 +221,35 @@ class OnlyStepsExcuseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"b, 3, false", "b, 4, true", "a, 3, false"})
-    void a_write_that_survives_a_loss_keeps_its_revision(String value, long mod, boolean isWrong) {
-        var store = new Store(NOT_DURABLE);
+    @CsvSource({"b, 2, 3, 2, false", "b, 3, 3, 2, true", "b, 2, 3, 1, true", "a, 2, 3, 2, false"})
+    void a_write_that_survives_a_loss_keeps_its_revisions(String value, long create, long mod, long version,
+            boolean isWrong) {
+        for (String header : List.of(NOT_DURABLE, EXCEPT)) {
+            Judgement judgement = survivor(header, value, kv("r/kept", value, create, mod, version, 0));
+
+            assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(isWrong ? Verdict.INVALID : Verdict.VALID);
+        }
+    }
+
+    @Test
+    void only_a_repetition_gives_a_value_another_revision() {
+        String repeated = kv("r/kept", "b", 2, 4, 3, 0);
+
+        assertThat(check(survivor(EXCEPT, "b", repeated), Certification.NAME).facts().get("steps")).asString()
+                .contains("duplicate-write=1");
+        assertThat(survivor(NOT_DURABLE, "b", repeated).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    private Judgement survivor(String header, String value, String shown) {
+        var store = new Store(header);
         store.write("r/kept", "a");
         store.write("r/kept", value);
         store.write("r/lost", "a");
         store.fault("kill", 1);
         store.read("r/lost", "null");
         store.script.sleep(600);
-        store.read("r/kept", kv("r/kept", value, 2, mod, 2, 0));
-
-        assertThat(store.script.judge(directory).verdict()).isEqualTo(isWrong ? Verdict.INVALID : Verdict.VALID);
+        store.read("r/kept", shown);
+        return store.script.judge(directory);
     }
 
     @ParameterizedTest

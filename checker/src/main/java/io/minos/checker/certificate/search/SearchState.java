@@ -78,6 +78,7 @@ final class SearchState {
                 Comparator.comparingLong(one -> one.revision));
         forgetsPast = !contract.revisions() && !candidates.allows(Deviation.STALE_READ)
                 && !candidates.allows(Deviation.LOST_UPDATE)
+                && !candidates.allows(Deviation.DUPLICATE_WRITE) && !candidates.allows(Deviation.FAILED_WRITE_APPLIED)
                 && !candidates.mayLose() && !has(OperationFamily.WATCHES)
                 && !has(OperationFamily.LOCKS);
     }

@@ -86,7 +86,7 @@ public final class StepSearch {
     }
 
     private SearchResult period(long fromNanos, long toNanos) {
-        return search.apply(ReplayScope.ofPeriod(history, claim, fromNanos, toNanos));
+        return search.apply(ReplayScope.ofPeriod(history, claim, allowances, fromNanos, toNanos));
     }
 
     /** Finds the fault at which a period must end. */

@@ -122,8 +122,8 @@ public final class Allowances {
                 .mapToLong(Window::toNanos).max().orElse(Long.MIN_VALUE);
     }
 
-    boolean onlyUndo() {
-        return windows.keySet().stream().allMatch(Deviation::undoes);
+    boolean mayDiverge(RecordedOperation operation) {
+        return windows(Deviation.DIVERGENCE).stream().anyMatch(one -> one.admits(Deviation.DIVERGENCE, operation));
     }
 
     public boolean allows(Deviation deviation) {

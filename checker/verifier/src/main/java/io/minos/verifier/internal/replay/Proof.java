@@ -99,7 +99,8 @@ public final class Proof {
             long from = i == 0 ? Long.MIN_VALUE : gaps.get(i - 1).toNanos();
             Rejection.unless(i == gaps.size() || gaps.get(i).toNanos() > from, "its periods are out of order");
             Rejection.unless(steps.get(taken++) instanceof BeginPeriod, "a part comes before a period");
-            replay(ReplayScope.ofPeriod(history, claim, from, i == gaps.size() ? Long.MAX_VALUE : gaps.get(i).fromNanos()));
+            replay(ReplayScope.ofPeriod(history, claim, allowances, from,
+                    i == gaps.size() ? Long.MAX_VALUE : gaps.get(i).fromNanos()));
         }
     }
 

@@ -245,7 +245,7 @@ public final class Replay {
                 "the operation has another outcome");
         waitUntil(operation.invoked().index() + 1, operation.invoked().nanos());
         Conditions conditions = deviation == Deviation.DUPLICATE_WRITE ? Conditions.REPEATED : Conditions.FORCED;
-        operation.instruction().perform(execution.waiving(cell -> true, conditions));
+        operation.instruction().perform(execution.unrecorded(conditions));
         hindsight.requireUnnoticed(position, window.toNanos());
     }
 }

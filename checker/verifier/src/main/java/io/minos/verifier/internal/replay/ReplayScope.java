@@ -53,7 +53,7 @@ public final class ReplayScope {
     private final Set<OperationFamily> families = EnumSet.noneOf(OperationFamily.class);
     private final long lastLossNanos;
     private final boolean revisions;
-    /** Whether steps can only undo writes, so that a write that survives still has its revision. */
+    /** Whether only the values are replayed, of which each must still show the revision of its write. */
     private final boolean keepsMods;
     private final boolean behindAdapter;
     /** Every key that a request writes, with the time of the first such request. */
@@ -85,9 +85,14 @@ public final class ReplayScope {
     }
 
     /** Covers the operations that began between two times. Those that were still open at the end are indeterminate. */
-    public static ReplayScope ofPeriod(ParsedHistory history, Claim claim, long fromNanos, long toNanos) {
+    public static ReplayScope ofPeriod(ParsedHistory history, Claim claim, Allowances allowances, long fromNanos,
+            long toNanos) {
+        var later = new LaterSightings(history.operations(), one -> one.completed().nanos() >= toNanos
+                && one.outcome() == Outcome.ANSWERED && one.family().isGuaranteed(history.header())
+                && !claim.withoutFamilies().contains(one.family()) && !claim.withoutOperations().contains(one.id())
+                && !allowances.mayDiverge(one));
         List<RecordedOperation> operations = history.operations().stream().filter(one -> one.invoked().nanos() < toNanos)
-                .map(one -> one.completed().nanos() < toNanos ? one : one.unanswered())
+                .map(one -> one.completed().nanos() < toNanos ? later.claimedOf(one) : one.unanswered())
                 .filter(one -> one.outcome() == Outcome.ANSWERED || one.writes()).toList();
         return new ReplayScope(history, claim, Allowances.NONE, fromNanos, operations, null);
     }
@@ -104,7 +109,7 @@ public final class ReplayScope {
         lastLossNanos = allowances.lastLossNanos();
         covered = operations;
         revisions = isExact() && history.hasRevisions();
-        keepsMods = !isExact() && history.hasRevisions() && allowances.onlyUndo();
+        keepsMods = !isExact() && history.hasRevisions();
         // Beside keys with revisions, the change of an object without one may or may not have made a revision.
         if (revisions && history.operations().stream().noneMatch(one -> one.family().isOfObjects() && one.revision() != 0)) {
             families.removeIf(OperationFamily::isOfObjects);

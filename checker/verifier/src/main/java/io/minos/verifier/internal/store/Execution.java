@@ -59,6 +59,7 @@ public final class Execution {
     private Conditions conditions = Conditions.EXACT;
     private Predicate<Cell> isWaived = cell -> false;
     private boolean mayRepeatEvents;
+    private boolean isUnrecorded;
     private boolean hasWritten;
 
     public Execution(SequentialStore store, StoreContract contract, Memory memory, int position, long operation) {
@@ -81,6 +82,12 @@ public final class Execution {
         isWaived = cells;
         conditions = taken;
         return this;
+    }
+
+    /** Lets the step have an effect that no response has shown, so that the revision of its writes is unknown. */
+    public Execution unrecorded(Conditions taken) {
+        isUnrecorded = true;
+        return waiving(cell -> true, taken);
     }
 
     public Execution repeatingEvents() {
@@ -150,8 +157,8 @@ public final class Execution {
     public void put(String key, String value, long lease) {
         hasWritten = true;
         KeyEntry old = store.get(key, View.PRESENT);
-        change(key, new KeyEntry(key, value, old == null ? nextRevision : old.create(), nextRevision,
-                old == null ? 1 : old.version() + 1, lease), old);
+        change(key, new KeyEntry(key, value, old == null ? nextRevision : old.create(),
+                isUnrecorded ? 0 : nextRevision, old == null ? 1 : old.version() + 1, lease), old);
     }
 
     /** Deletes a key. To delete a key that is absent changes nothing, and makes no revision. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param isListed whether a read of a prefix must be right about a key
  * @param isWatched whether a watch must be right about a key
  * @param isLosable whether a step may undo a change of a key, so that a watch may have seen another history of that key
- * @param acknowledgedMod the revision at which a key got its value, where no step can have changed that; otherwise 0
+ * @param acknowledgedMod the revision with which the store acknowledged the write of a value; 0 if it is unknown
  */
 public record StoreContract(boolean revisions, boolean omitsFields, boolean skipsEvents, boolean othersCompact,
         boolean behindAdapter, Predicate<String> isListed, Predicate<String> isWatched, Predicate<String> isLosable,
@@ -28,7 +28,7 @@ public record StoreContract(boolean revisions, boolean omitsFields, boolean skip
     }
 
     /** Returns the first field in which they differ; null if they agree. */
-    Mismatch.@Nullable Field difference(@Nullable KeyEntry shown, @Nullable KeyEntry held) {
+    public Mismatch.@Nullable Field difference(@Nullable KeyEntry shown, @Nullable KeyEntry held) {
         if (shown == null || held == null) return shown == null && held == null ? null : Mismatch.Field.PRESENCE;
         if (!shown.key().equals(held.key())) return Mismatch.Field.PRESENCE;
         if (!shown.value().equals(held.value())) return Mismatch.Field.VALUE;
@@ -43,7 +43,7 @@ public record StoreContract(boolean revisions, boolean omitsFields, boolean skip
 
     /** Returns the revision of a key's last change; 0 if it is unknown. */
     long mod(KeyEntry held) {
-        return revisions ? held.mod() : acknowledgedMod.applyAsLong(held);
+        return revisions || held.mod() == 0 ? held.mod() : acknowledgedMod.applyAsLong(held);
     }
 
     /** Returns whether a response shows a revision or a version rightly, or not at all. */
