@@ -21,7 +21,6 @@
     <module>node/mutants</module>
     <module>reports</module>
     <module>scenarios/store-api</module>
-    <module>scenarios/sql</module>
     <module>scenarios/stores</module>
     <module>scenarios/runner</module>
     <module>scenarios/sim</module>
@@ -82,7 +81,6 @@
       <dependency><groupId>io.minos</groupId><artifactId>nemesis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.minos</groupId><artifactId>scenarios-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

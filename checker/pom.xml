@@ -23,6 +23,7 @@
     <resource>
       <directory>../scenarios/stores/src/main/resources/io/minos/scenarios/store</directory>
       <includes><include>**/profile.yaml</include></includes>
+      <excludes><exclude>sql/**</exclude></excludes>
       <targetPath>io/minos/checker/check/profile/bundled</targetPath>
     </resource>
   </resources><plugins>

@@ -49,7 +49,7 @@
         </target></configuration></execution>
       </executions></plugin>
     <plugin><artifactId>maven-jar-plugin</artifactId><configuration><classesDirectory>${contents}</classesDirectory></configuration></plugin>
-    <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness,*.internal,*.internal.*</excludePackageNames></configuration></plugin>
+    <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness</excludePackageNames></configuration></plugin>
   </plugins></build>
   <profiles>
     <profile><id>named-tests</id><activation><property><name>test</name></property></activation><properties><skipTests>false</skipTests></properties></profile>

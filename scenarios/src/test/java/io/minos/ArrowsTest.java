@@ -2,7 +2,6 @@ package io.minos;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -16,7 +15,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.cluster.ClusterLifecycle;
-import io.minos.scenarios.runner.LoadDriver;
+import io.minos.scenarios.run.recovery.LoadDriver;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,39 +44,29 @@ class ArrowsTest {
                     && !location.contains("/io/minos/etcd/"))
             .importPackages("io.minos");
 
-    /** The runner's rooms from the bottom up, with their packages. The longest name that fits a package counts. */
-    private static final List<Map.Entry<String, String>> RUNNER_ROOMS = List.of(
-            Map.entry("support", "files identity logs assertion maelstrom"),
-            Map.entry("scenario", "scenario catalogue plan generator workload shape container etcd"),
-            Map.entry("clusters", "cluster attach store.program maelstrom.network etcd.internal.attach"),
-            Map.entry("one run", "runner load segment liveness composer etcd.internal.run maelstrom.workload"
-                    + " maelstrom.run maelstrom.cluster"),
-            Map.entry("many runs", "pool hunt draw sweep shrink suite policy baseline"),
-            Map.entry("launch", "launch console doctor job BugHunt ScenarioRun"));
+    /** The runner's folders from the bottom up. The two types for Java programs lie above them all. */
+    private static final List<String> RUNNER_ROOMS = List.of("os", "logs", "scenario", "cluster", "run", "pool",
+            "sweep", "shrink", "campaign", "hunt", "gate", "launch", "BugHunt ScenarioRun");
 
-    /** The checker's rooms are its folders. The packages {@code logs} and {@code registry} have supported types. */
-    private static final List<Map.Entry<String, String>> CHECKER_ROOMS = Stream.of("verdict", "history logs", "model", "workload",
-            "check", "linear txn", "certificate", "rule", "measure", "finding", "judge registry").map(room -> Map.entry(room, room)).toList();
+    /** The checker's folders from the bottom up. The packages {@code logs} and {@code registry} have supported types. */
+    private static final List<String> CHECKER_ROOMS = List.of("verdict", "history logs", "model", "workload", "check",
+            "linear txn", "certificate", "rule", "measure", "finding", "judge registry");
 
     private static boolean isOfRunner(JavaClass type) {
         return !type.getSimpleName().equals("package-info") && type.getSource()
                 .filter(source -> source.getUri().toString().matches(".*/(runner/target|scenarios-runner)/.*")).isPresent();
     }
 
-    private static int room(JavaClass type, String root, List<Map.Entry<String, String>> rooms) {
-        String name = type.getName().replace(root, "").replaceFirst("\\$.*", "");
-        for (; !name.isEmpty(); name = name.replaceFirst("\\.?[^.]+$", "")) {
-            for (int room = 0; room < rooms.size(); room++) {
-                if (List.of(rooms.get(room).getValue().split(" ", -1)).contains(name)) return room;
-            }
-        }
-        throw new AssertionError(type.getName() + " is in no room; add its package to the rooms in ArrowsTest");
+    private static int room(JavaClass type, String root, List<String> rooms) {
+        String folder = type.getName().substring(root.length()).split("[.$]", 2)[0];
+        return IntStream.range(0, rooms.size())
+                .filter(room -> List.of(rooms.get(room).split(" ", -1)).contains(folder)).findFirst()
+                .orElseThrow(() -> new AssertionError(type.getName() + " is in no room; move it into one"));
     }
 
-    private Stream<Dependency> upwardUses(Predicate<JavaClass> members, String root,
-            List<Map.Entry<String, String>> table) {
+    private Stream<Dependency> upwardUses(Predicate<JavaClass> members, String root, List<String> order) {
         Map<JavaClass, Integer> rooms = minos.stream().filter(members)
-                .collect(Collectors.toMap(type -> type, type -> room(type, root, table)));
+                .collect(Collectors.toMap(type -> type, type -> room(type, root, order)));
 
         assertThat(rooms).hasSizeGreaterThan(300);
         return rooms.keySet().stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -95,7 +85,11 @@ class ArrowsTest {
 
         assertThat(upwardUses(inUse, "io.minos.checker.", CHECKER_ROOMS))
                 .filteredOn(use -> !supported.contains(use.getTargetClass().getName().replaceFirst("\\$.*", ""))).isEmpty();
-        assertThat(minos.stream().filter(inUse).map(JavaClass::getPackageName)).noneMatch(name -> name.contains(".internal"));
+    }
+
+    @Test
+    void every_package_is_named_after_its_subject() {
+        assertThat(minos.stream().map(JavaClass::getPackageName)).noneMatch(name -> name.contains(".internal"));
     }
 
     @Test
@@ -143,7 +137,8 @@ class ArrowsTest {
 
     @Test
     void no_fault_knows_the_table_of_kinds() {
-        assertNoUse(within("nemesis.internal"), belongToAnyOf(FaultKind.class, FaultSpec.class));
+        assertNoUse(within("nemesis").and(type -> !type.getPackageName().equals(FaultKind.class.getPackageName())),
+                belongToAnyOf(FaultKind.class, FaultSpec.class));
     }
 
     @Test
@@ -175,13 +170,10 @@ class ArrowsTest {
     void no_packages_know_each_other_in_a_circle() {
         SlicesRuleDefinition.slices().assignedFrom(new SlicePerPackage()).should().beFreeOfCycles()
                 // FaultKind is the table of all faults, and the released types in its package are built on the two others.
-                .ignoreDependency(belongToAnyOf(FaultKind.class), resideInAPackage("io.minos.nemesis.internal.*"))
-                .ignoreDependency(resideInAnyPackage("io.minos.nemesis.internal", "io.minos.nemesis.internal.trigger"),
-                        resideInAPackage("io.minos.nemesis.fault"))
+                .ignoreDependency(belongToAnyOf(FaultKind.class), resideInAPackage("io.minos.nemesis.."))
+                .ignoreDependency(resideInAPackage("io.minos.nemesis.fault.*"), resideInAPackage("io.minos.nemesis.fault"))
                 // This released type uses the engine of excuses, which reads the Guarantees in its package.
                 .ignoreDependency(belongToAnyOf(Ruling.class), resideInAPackage("..check.excuse"))
-                // The parts of a run implement and take its released types.
-                .ignoreDependency(resideInAPackage("..runner.internal.."), resideInAPackage("io.minos.scenarios.runner"))
                 .check(minos);
     }
 

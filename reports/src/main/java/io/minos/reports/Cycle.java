@@ -3,8 +3,8 @@ package io.minos.reports;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Precedence;
-import io.minos.reports.internal.Abridgement;
 import io.minos.reports.plot.Markup;
+import io.minos.reports.text.Abridgement;
 import java.util.List;
 
 /** Transactions that each came before the next, and the last before the first: a graph with the reason on each arrow. */

@@ -1,7 +1,7 @@
 package io.minos.reports;
 
-import io.minos.reports.internal.Resources;
 import io.minos.reports.plot.Markup;
+import io.minos.reports.text.Resources;
 
 /** How every page begins: with its title and its styles. The {@code html} element stays open. */
 public final class PageHead {

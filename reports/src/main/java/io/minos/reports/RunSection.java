@@ -4,10 +4,10 @@ import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.PlanText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.series.Percentiles;
+import io.minos.reports.text.PlanText;
 import java.util.List;
 
 /** The run in a few figures, what was run, and the commands to do it again. */

@@ -1,7 +1,7 @@
 package io.minos.reports;
 
-import io.minos.reports.internal.ServiceTable;
 import io.minos.reports.plot.Markup;
+import io.minos.reports.text.ServiceTable;
 import java.util.stream.Stream;
 
 /** What the clients of an experiment felt before, during and after its faults, side by side. */

@@ -2,7 +2,7 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.reports.internal.NextCommands;
+import io.minos.reports.text.NextCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

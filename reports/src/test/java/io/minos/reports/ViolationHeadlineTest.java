@@ -58,7 +58,7 @@ class ViolationHeadlineTest {
     }
 
     private static List<String> keys() throws IOException {
-        return Files.readAllLines(Path.of("src/main/resources/io/minos/reports/internal/headlines.txt")).stream()
+        return Files.readAllLines(Path.of("src/main/resources/io/minos/reports/text/headlines.txt")).stream()
                 .filter(line -> line.contains(" | ") && !line.contains("| |") && !line.startsWith("#")).map(line -> line.substring(0, line.indexOf(' '))).toList();
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class PackageSizeTest {
     private static final int FILES_MAX = 35;
     private static final List<String> MODULES = List.of("checker", "client", "nemesis", "reports", "scenarios/store-api",
-            "scenarios/stores", "scenarios/sql",
+            "scenarios/stores",
             "scenarios/runner", "scenarios/sim", "scenarios/bench", "scenarios/cli", "scenarios/junit");
     /** These packages are older than the limit. The list only shrinks. */
     private static final Set<String> OLDER = Set.of("checker/history", "checker/txn", "client", "nemesis/network",

@@ -5,16 +5,16 @@ import io.minos.checker.certificate.search.SearchResult;
 import io.minos.checker.certificate.search.StepSearch;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
-import io.minos.verifier.internal.history.OperationFamily;
-import io.minos.verifier.internal.history.ParsedHistory;
-import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.replay.Allowances;
-import io.minos.verifier.internal.replay.CertificateStep;
-import io.minos.verifier.internal.replay.Deviation;
-import io.minos.verifier.internal.replay.Proof;
-import io.minos.verifier.internal.replay.ReplayScope;
-import io.minos.verifier.internal.replay.RunCertificate;
-import io.minos.verifier.internal.replay.RunCertificate.Claim;
+import io.minos.verifier.history.OperationFamily;
+import io.minos.verifier.history.ParsedHistory;
+import io.minos.verifier.history.RecordedOperation;
+import io.minos.verifier.replay.Allowances;
+import io.minos.verifier.replay.CertificateStep;
+import io.minos.verifier.replay.Deviation;
+import io.minos.verifier.replay.Proof;
+import io.minos.verifier.replay.ReplayScope;
+import io.minos.verifier.replay.RunCertificate;
+import io.minos.verifier.replay.RunCertificate.Claim;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ public final class RunSearch {
         millis = 0;
     }
 
-    /** @throws io.minos.verifier.internal.history.Rejection if the verifier rejects the history, or what the search has found */
+    /** @throws io.minos.verifier.history.Rejection if the verifier rejects the history, or what the search has found */
     public static RunSearch of(History history, Budget budget) {
         Kept kept = history.derived(Kept.class, Kept::new);
         synchronized (kept) {

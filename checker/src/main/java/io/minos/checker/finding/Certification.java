@@ -10,15 +10,15 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
-import io.minos.verifier.internal.history.OperationFamily;
-import io.minos.verifier.internal.history.ParsedHistory;
-import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.replay.Allowances;
-import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
-import io.minos.verifier.internal.replay.CertificateStep;
-import io.minos.verifier.internal.replay.Proof;
-import io.minos.verifier.internal.replay.RunCertificate;
-import io.minos.verifier.internal.replay.RunCertificate.Claim;
+import io.minos.verifier.history.OperationFamily;
+import io.minos.verifier.history.ParsedHistory;
+import io.minos.verifier.history.RecordedOperation;
+import io.minos.verifier.replay.Allowances;
+import io.minos.verifier.replay.Allowances.AcceptedBug;
+import io.minos.verifier.replay.CertificateStep;
+import io.minos.verifier.replay.Proof;
+import io.minos.verifier.replay.RunCertificate;
+import io.minos.verifier.replay.RunCertificate.Claim;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -75,7 +75,7 @@ public final class Certification {
      *
      * @param checked the history that the checks have judged
      * @param dated gives the anomalies of a result their calls and origins
-     * @throws io.minos.verifier.internal.history.Rejection if the verifier rejects what the search has found
+     * @throws io.minos.verifier.history.Rejection if the verifier rejects what the search has found
      */
     public static List<CheckResult> addTo(List<CheckResult> results, History history, History checked, Budget budget,
             UnaryOperator<CheckResult> dated) {

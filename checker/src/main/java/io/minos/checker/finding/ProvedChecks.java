@@ -1,20 +1,20 @@
 package io.minos.checker.finding;
 
-import static io.minos.verifier.internal.history.OperationFamily.BANKS;
-import static io.minos.verifier.internal.history.OperationFamily.COUNTERS;
-import static io.minos.verifier.internal.history.OperationFamily.LISTS;
-import static io.minos.verifier.internal.history.OperationFamily.REGISTERS;
-import static io.minos.verifier.internal.history.OperationFamily.SETS;
-import static io.minos.verifier.internal.history.OperationFamily.TRANSACTIONS;
-import static io.minos.verifier.internal.history.OperationFamily.WATCHES;
+import static io.minos.verifier.history.OperationFamily.BANKS;
+import static io.minos.verifier.history.OperationFamily.COUNTERS;
+import static io.minos.verifier.history.OperationFamily.LISTS;
+import static io.minos.verifier.history.OperationFamily.REGISTERS;
+import static io.minos.verifier.history.OperationFamily.SETS;
+import static io.minos.verifier.history.OperationFamily.TRANSACTIONS;
+import static io.minos.verifier.history.OperationFamily.WATCHES;
 
 import io.minos.checker.check.excuse.Excuse;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
-import io.minos.verifier.internal.replay.Deviation;
-import io.minos.verifier.internal.replay.Proof;
-import io.minos.verifier.internal.replay.WeakScope.Part;
-import io.minos.verifier.internal.store.StoreContract;
+import io.minos.verifier.replay.Deviation;
+import io.minos.verifier.replay.Proof;
+import io.minos.verifier.replay.WeakScope.Part;
+import io.minos.verifier.store.StoreContract;
 
 /** Says which checks have a guarantee that follows from an accepted certificate. */
 final class ProvedChecks {

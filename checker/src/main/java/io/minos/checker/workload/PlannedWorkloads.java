@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Writes and reads what the first event of a history says about the run's workloads. */
 public final class PlannedWorkloads {
+    private static final String BUILT_IN =
+            "io\\.minos\\.(checker\\.(rule|measure)|scenarios\\.scenario\\.(etcd|workload))\\..*";
     /** The field that maps the key prefix of each workload to the workload's kind. */
     public static final String PREFIXES = "workloadPrefixes";
     /** The field that has, by kind, the model of each workload's keys and the names of its checks. */
@@ -101,7 +103,7 @@ public final class PlannedWorkloads {
     private static boolean needsOwnCheck(WorkloadDefinition workload) {
         return !workload.operations().isEmpty()
                 || (workload.keyModel() == KeyModel.OTHER
-                        && !workload.getClass().getName().matches("io\\.minos\\.(checker\\.(rule|measure)|.*\\.internal)\\..*"));
+                        && !workload.getClass().getName().matches(BUILT_IN));
     }
 
     private record MissingCheck(String name, String workload, String why) implements Check {

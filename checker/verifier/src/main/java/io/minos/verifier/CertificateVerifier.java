@@ -1,13 +1,13 @@
 package io.minos.verifier;
 
-import io.minos.verifier.internal.history.HistoryParser;
-import io.minos.verifier.internal.history.JsonLines;
-import io.minos.verifier.internal.history.ParsedHistory;
-import io.minos.verifier.internal.history.Rejection;
-import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
-import io.minos.verifier.internal.replay.CertificateFile;
-import io.minos.verifier.internal.replay.Deviation;
-import io.minos.verifier.internal.replay.Proof;
+import io.minos.verifier.history.HistoryParser;
+import io.minos.verifier.history.JsonLines;
+import io.minos.verifier.history.ParsedHistory;
+import io.minos.verifier.history.Rejection;
+import io.minos.verifier.replay.Allowances.AcceptedBug;
+import io.minos.verifier.replay.CertificateFile;
+import io.minos.verifier.replay.Deviation;
+import io.minos.verifier.replay.Proof;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package io.minos.verifier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.verifier.internal.history.HistoryParser;
-import io.minos.verifier.internal.history.JsonLines;
+import io.minos.verifier.history.HistoryParser;
+import io.minos.verifier.history.JsonLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.minos.nemesis.clock;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostNeed;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

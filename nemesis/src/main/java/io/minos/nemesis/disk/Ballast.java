@@ -1,7 +1,7 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;

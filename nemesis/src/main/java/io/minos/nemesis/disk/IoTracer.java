@@ -1,10 +1,10 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
+import io.minos.nemesis.process.ShellScripts;
+import io.minos.nemesis.threads.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.ShellScripts;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.minos.nemesis.disk;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

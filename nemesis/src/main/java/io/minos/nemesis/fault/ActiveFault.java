@@ -1,7 +1,7 @@
 package io.minos.nemesis.fault;
 
-import io.minos.nemesis.internal.Fault;
-import io.minos.nemesis.internal.NodeHolds;
+import io.minos.nemesis.fault.definition.Fault;
+import io.minos.nemesis.fault.definition.NodeHolds;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;

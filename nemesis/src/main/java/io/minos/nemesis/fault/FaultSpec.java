@@ -2,10 +2,10 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.history.index.FaultFacts;
 import io.minos.checker.history.index.FaultTrait;
-import io.minos.nemesis.internal.CrashParameters;
-import io.minos.nemesis.internal.IoPointSpec;
-import io.minos.nemesis.internal.NamedWays;
-import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.fault.definition.CrashParameters;
+import io.minos.nemesis.fault.definition.IoPointSpec;
+import io.minos.nemesis.fault.definition.NamedWays;
+import io.minos.nemesis.fault.definition.Parameters;
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
 import java.util.ArrayList;

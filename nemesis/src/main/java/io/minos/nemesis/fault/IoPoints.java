@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.disk.IoTrace;
-import io.minos.nemesis.internal.IoPointSpec;
+import io.minos.nemesis.fault.definition.IoPointSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

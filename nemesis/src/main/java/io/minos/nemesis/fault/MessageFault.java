@@ -1,10 +1,10 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Messages;
-import io.minos.nemesis.internal.Fault;
-import io.minos.nemesis.internal.Injection;
-import io.minos.nemesis.internal.Turns;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.fault.definition.Fault;
+import io.minos.nemesis.fault.definition.Injection;
+import io.minos.nemesis.fault.definition.Turns;
+import io.minos.nemesis.threads.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.minos.nemesis.fault;
 
-import io.minos.nemesis.internal.trigger.TriggerQueue;
+import io.minos.nemesis.fault.trigger.TriggerQueue;
 import java.time.Duration;
 import java.util.Optional;
 

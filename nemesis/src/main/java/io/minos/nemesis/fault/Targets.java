@@ -1,8 +1,8 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.cluster.Capabilities;
-import io.minos.nemesis.internal.FaultDefinition.Mechanism;
-import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.fault.definition.FaultDefinition.Mechanism;
+import io.minos.nemesis.fault.definition.FaultDefinition.Part;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

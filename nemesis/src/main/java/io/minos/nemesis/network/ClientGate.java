@@ -1,7 +1,7 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.relay.EventLoop;
-import io.minos.nemesis.relay.EventLoop.Listener;
+import io.minos.nemesis.network.relay.EventLoop;
+import io.minos.nemesis.network.relay.EventLoop.Listener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;

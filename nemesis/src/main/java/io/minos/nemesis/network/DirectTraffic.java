@@ -1,7 +1,7 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.network.relay.Wire;
 import io.minos.nemesis.process.InetSocket;
-import io.minos.nemesis.relay.Wire;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

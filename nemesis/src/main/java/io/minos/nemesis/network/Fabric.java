@@ -2,9 +2,9 @@ package io.minos.nemesis.network;
 
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.relay.EventLoop;
-import io.minos.nemesis.toxiproxy.ToxiproxyServer;
+import io.minos.nemesis.network.relay.EventLoop;
+import io.minos.nemesis.network.toxiproxy.ToxiproxyServer;
+import io.minos.nemesis.threads.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

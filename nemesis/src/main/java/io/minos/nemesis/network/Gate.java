@@ -1,13 +1,13 @@
 package io.minos.nemesis.network;
 
+import io.minos.nemesis.network.relay.Course;
+import io.minos.nemesis.network.relay.Duplex;
+import io.minos.nemesis.network.relay.EventLoop;
+import io.minos.nemesis.network.relay.EventLoop.Listener;
+import io.minos.nemesis.network.relay.Flow.AtEnd;
+import io.minos.nemesis.network.relay.Wire;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.SocketOwner;
-import io.minos.nemesis.relay.Course;
-import io.minos.nemesis.relay.Duplex;
-import io.minos.nemesis.relay.EventLoop;
-import io.minos.nemesis.relay.EventLoop.Listener;
-import io.minos.nemesis.relay.Flow.AtEnd;
-import io.minos.nemesis.relay.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

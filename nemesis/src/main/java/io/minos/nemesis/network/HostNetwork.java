@@ -1,9 +1,9 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.ShellScripts;
+import io.minos.nemesis.threads.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,10 +1,9 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.InetSocket;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;

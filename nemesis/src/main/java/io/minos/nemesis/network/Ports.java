@@ -1,6 +1,5 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.network.internal.PortLedger;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

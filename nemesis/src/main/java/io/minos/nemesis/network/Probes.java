@@ -1,7 +1,7 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.relay.EventLoop;
-import io.minos.nemesis.relay.Wire;
+import io.minos.nemesis.network.relay.EventLoop;
+import io.minos.nemesis.network.relay.Wire;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;

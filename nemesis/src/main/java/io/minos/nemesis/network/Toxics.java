@@ -3,7 +3,7 @@ package io.minos.nemesis.network;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.Toxic;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.minos.nemesis.network;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.InetSocket;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;

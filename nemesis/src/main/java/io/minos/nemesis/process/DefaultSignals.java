@@ -1,6 +1,6 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;

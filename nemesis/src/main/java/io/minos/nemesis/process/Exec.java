@@ -1,7 +1,7 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Waits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

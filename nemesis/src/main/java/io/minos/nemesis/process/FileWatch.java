@@ -1,6 +1,5 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,7 +1,6 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

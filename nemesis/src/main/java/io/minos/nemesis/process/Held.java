@@ -1,8 +1,7 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Deadline;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Deadline;
+import io.minos.nemesis.threads.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.minos.nemesis.process;
 
 import io.minos.format.output.Artifacts;
-import io.minos.nemesis.internal.shell.ShellScripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

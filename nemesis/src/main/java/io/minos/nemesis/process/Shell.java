@@ -1,8 +1,7 @@
 package io.minos.nemesis.process;
 
 import io.minos.format.output.Artifacts;
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,6 @@
 package io.minos.nemesis.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

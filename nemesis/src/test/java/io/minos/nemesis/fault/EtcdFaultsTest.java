@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence.Weight;
-import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.testkit.EtcdCluster;
 import io.minos.nemesis.testkit.ListRecorder;
 import io.minos.nemesis.testkit.Prerequisites;
+import io.minos.nemesis.threads.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.minos.nemesis.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.cluster.Capabilities;
-import io.minos.nemesis.internal.threads.Deadline;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.testkit.FakeCluster;
 import io.minos.nemesis.testkit.ListRecorder;
+import io.minos.nemesis.threads.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

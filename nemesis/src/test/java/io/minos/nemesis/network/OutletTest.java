@@ -2,7 +2,7 @@ package io.minos.nemesis.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.relay.EventLoop;
+import io.minos.nemesis.network.relay.EventLoop;
 import io.minos.nemesis.testkit.TcpClient;
 import io.minos.nemesis.testkit.TcpServer;
 import java.io.IOException;

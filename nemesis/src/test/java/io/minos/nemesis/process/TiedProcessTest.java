@@ -2,7 +2,7 @@ package io.minos.nemesis.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.minos.nemesis.testkit;
 
-import io.minos.nemesis.relay.EventLoop;
-import io.minos.nemesis.toxiproxy.ToxiproxyServer;
+import io.minos.nemesis.network.relay.EventLoop;
+import io.minos.nemesis.network.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.SplittableRandom;

@@ -2,8 +2,8 @@ package io.minos.reports.compare;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.compare.Finding.News;
-import io.minos.reports.internal.finding.Baseline;
-import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.finding.Baseline;
+import io.minos.reports.finding.Triage;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;

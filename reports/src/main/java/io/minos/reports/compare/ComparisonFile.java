@@ -1,9 +1,9 @@
 package io.minos.reports.compare;
 
-import static io.minos.reports.internal.JsonReports.object;
+import static io.minos.reports.text.JsonReports.object;
 
-import io.minos.reports.internal.JsonReports;
 import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.text.JsonReports;
 import java.util.List;
 import java.util.Map;
 

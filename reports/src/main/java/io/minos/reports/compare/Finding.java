@@ -2,7 +2,7 @@ package io.minos.reports.compare;
 
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.finding.RunFinding;
 import io.minos.reports.runs.RecordedRun;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.minos.reports.compare;
 
 import io.minos.checker.verdict.Fingerprint;
-import io.minos.reports.internal.finding.RunFinding;
-import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.finding.RunFinding;
+import io.minos.reports.finding.RunFindings;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import java.util.ArrayList;

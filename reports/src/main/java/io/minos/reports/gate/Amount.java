@@ -2,8 +2,8 @@ package io.minos.reports.gate;
 
 import io.minos.checker.history.index.RunHeader;
 import io.minos.checker.verdict.Judgement;
-import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;
+import io.minos.reports.text.SweepTally;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;

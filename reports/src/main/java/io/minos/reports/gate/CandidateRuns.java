@@ -2,11 +2,11 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.RunLimits;
-import io.minos.reports.internal.BuildMatch;
-import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
+import io.minos.reports.text.BuildMatch;
+import io.minos.reports.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.minos.reports.gate;
 
-import io.minos.reports.internal.Times;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
+import io.minos.reports.text.Times;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;
+import io.minos.reports.text.SweepTally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.finding.Triage;
 import io.minos.reports.plot.Units;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -1,9 +1,9 @@
 package io.minos.reports.gate;
 
-import static io.minos.reports.internal.JsonReports.object;
+import static io.minos.reports.text.JsonReports.object;
 
-import io.minos.reports.internal.JsonReports;
-import io.minos.reports.internal.finding.TriageJson;
+import io.minos.reports.finding.TriageJson;
+import io.minos.reports.text.JsonReports;
 import java.util.Locale;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package io.minos.reports.gate;
 import io.minos.reports.JunitXml;
 import io.minos.reports.JunitXml.Case;
 import io.minos.reports.Reports;
-import io.minos.reports.internal.summary.OutputDirectory;
+import io.minos.reports.summary.OutputDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,14 +1,14 @@
 package io.minos.reports.gate;
 
-import static io.minos.reports.internal.JsonReports.object;
+import static io.minos.reports.text.JsonReports.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.JsonReports;
 import io.minos.reports.plot.Markup;
+import io.minos.reports.text.JsonReports;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

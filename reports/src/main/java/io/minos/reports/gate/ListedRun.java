@@ -1,14 +1,14 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.BuildMatch;
-import io.minos.reports.internal.SweepTally;
-import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.runs.RecordedRuns.Unusable;
+import io.minos.reports.text.BuildMatch;
+import io.minos.reports.text.SweepTally;
+import io.minos.reports.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
-import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.finding.Baseline;
 import io.minos.reports.runs.CandidatePattern;
 import java.time.Duration;
 import java.time.LocalDate;

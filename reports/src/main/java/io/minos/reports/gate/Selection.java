@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.RunFacts;
-import io.minos.reports.internal.BuildMatch;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
+import io.minos.reports.text.BuildMatch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

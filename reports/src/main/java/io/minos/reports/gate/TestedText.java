@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.RegressionOdds;
-import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;
+import io.minos.reports.text.RegressionOdds;
+import io.minos.reports.text.SweepTally;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

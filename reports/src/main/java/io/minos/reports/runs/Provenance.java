@@ -2,7 +2,6 @@ package io.minos.reports.runs;
 
 import io.minos.checker.measure.plan.PlanAccount;
 import io.minos.reports.RunFacts;
-import io.minos.reports.runs.internal.SystemPrograms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
-import io.minos.reports.internal.NextCommands;
+import io.minos.reports.text.NextCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package io.minos.reports.text;
 
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.reports.internal.ViolationHeadline;
 
 /** Says in one sentence what a guarantee demands where it was violated. */
 public final class Demand {

@@ -1,6 +1,6 @@
 package io.minos.reports.timeline;
 
-import io.minos.reports.internal.Resources;
+import io.minos.reports.text.Resources;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;

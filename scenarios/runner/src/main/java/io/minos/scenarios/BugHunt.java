@@ -2,12 +2,12 @@ package io.minos.scenarios;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.baseline.internal.BaselineFile;
+import io.minos.reports.finding.Baseline;
+import io.minos.scenarios.gate.baseline.BaselineFile;
 import io.minos.scenarios.hunt.HuntLimits;
-import io.minos.scenarios.launch.internal.DrawnRuns;
-import io.minos.scenarios.launch.internal.RunEnvironment;
-import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.launch.DrawnRuns;
+import io.minos.scenarios.launch.RunEnvironment;
+import io.minos.scenarios.os.terminal.PlainText;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;

@@ -2,7 +2,7 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

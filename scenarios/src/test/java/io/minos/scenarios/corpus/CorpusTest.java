@@ -2,7 +2,7 @@ package io.minos.scenarios.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.internal.canary.Canary;
+import io.minos.nemesis.canary.Canary;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.minos.scenarios.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.cli.Cli;
-import io.minos.scenarios.cli.internal.setup.MavenInstall;
+import io.minos.scenarios.cli.setup.MavenInstall;
 import io.minos.scenarios.launcher.MadeUpCheckout.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;

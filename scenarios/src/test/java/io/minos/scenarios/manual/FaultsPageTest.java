@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cli.Cli;
-import io.minos.scenarios.cli.internal.setup.FaultMatrix;
+import io.minos.scenarios.cli.setup.FaultMatrix;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;

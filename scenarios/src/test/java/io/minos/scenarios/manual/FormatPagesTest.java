@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.format.FormatTables;
 import io.minos.format.Section;
-import io.minos.scenarios.cli.internal.FileFormat;
+import io.minos.scenarios.cli.common.FileFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,8 +7,8 @@ import io.minos.node.config.NodeConfig;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
-import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.manual.Manual.Command;
+import io.minos.scenarios.os.Sha256;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.sim.search.MutantSearch;
 import java.io.IOException;
@@ -223,7 +223,7 @@ class ManualCommandsTest {
 
     private static Set<String> tests() throws IOException {
         try (Stream<Path> files = Stream.of("checker", "client", "nemesis", "node/core", "node/sim", "node/server", "node/mutants", "reports", "scenarios",
-                "scenarios/store-api", "scenarios/sql", "scenarios/stores", "scenarios/runner", "scenarios/sim", "scenarios/bench", "scenarios/cli")
+                "scenarios/store-api", "scenarios/stores", "scenarios/runner", "scenarios/sim", "scenarios/bench", "scenarios/cli")
                 .map(module -> Manual.ROOT.resolve(module).resolve("src/test/java")).flatMap(ManualCommandsTest::walk)) {
             return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith("Test.java")).map(name -> name.replace(".java", "")).collect(Collectors.toSet());
         }

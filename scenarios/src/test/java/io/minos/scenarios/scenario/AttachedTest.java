@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

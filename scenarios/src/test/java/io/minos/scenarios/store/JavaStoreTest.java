@@ -8,7 +8,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.process.Exec;
-import io.minos.reports.internal.NextCommands;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import java.io.File;

@@ -3,7 +3,7 @@ package io.minos.scenarios.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.nemesis.internal.canary.Canary;
+import io.minos.nemesis.canary.Canary;
 import io.minos.scenarios.cli.Cli;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package io.minos.checker.certificate.search;
 
-import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.replay.CertificateStep;
-import io.minos.verifier.internal.replay.Deviation;
+import io.minos.verifier.history.RecordedOperation;
+import io.minos.verifier.replay.CertificateStep;
+import io.minos.verifier.replay.Deviation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

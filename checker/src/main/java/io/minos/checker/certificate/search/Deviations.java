@@ -1,16 +1,16 @@
 package io.minos.checker.certificate.search;
 
-import io.minos.verifier.internal.action.KeyInstructions;
-import io.minos.verifier.internal.history.OperationFamily;
-import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.replay.Allowances.Window;
-import io.minos.verifier.internal.replay.CertificateStep;
-import io.minos.verifier.internal.replay.CertificateStep.Deviate;
-import io.minos.verifier.internal.replay.Deviation;
-import io.minos.verifier.internal.store.Cell;
-import io.minos.verifier.internal.store.KeyVersion;
-import io.minos.verifier.internal.store.SequentialStore;
-import io.minos.verifier.internal.store.SequentialStore.View;
+import io.minos.verifier.action.KeyInstructions;
+import io.minos.verifier.history.OperationFamily;
+import io.minos.verifier.history.RecordedOperation;
+import io.minos.verifier.replay.Allowances.Window;
+import io.minos.verifier.replay.CertificateStep;
+import io.minos.verifier.replay.CertificateStep.Deviate;
+import io.minos.verifier.replay.Deviation;
+import io.minos.verifier.store.Cell;
+import io.minos.verifier.store.KeyVersion;
+import io.minos.verifier.store.SequentialStore;
+import io.minos.verifier.store.SequentialStore.View;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.minos.checker.certificate.search;
 
-import io.minos.verifier.internal.action.Branch;
-import io.minos.verifier.internal.action.Instruction;
-import io.minos.verifier.internal.action.KeyInstructions;
-import io.minos.verifier.internal.action.LeaseInstructions;
-import io.minos.verifier.internal.action.ObjectInstructions;
-import io.minos.verifier.internal.action.RangeQuery;
-import io.minos.verifier.internal.action.RevisionInstructions;
-import io.minos.verifier.internal.action.WatchDelivery;
-import io.minos.verifier.internal.store.Cell;
-import io.minos.verifier.internal.store.KeySpan;
-import io.minos.verifier.internal.store.SequentialStore;
+import io.minos.verifier.action.Branch;
+import io.minos.verifier.action.Instruction;
+import io.minos.verifier.action.KeyInstructions;
+import io.minos.verifier.action.LeaseInstructions;
+import io.minos.verifier.action.ObjectInstructions;
+import io.minos.verifier.action.RangeQuery;
+import io.minos.verifier.action.RevisionInstructions;
+import io.minos.verifier.action.WatchDelivery;
+import io.minos.verifier.store.Cell;
+import io.minos.verifier.store.KeySpan;
+import io.minos.verifier.store.SequentialStore;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

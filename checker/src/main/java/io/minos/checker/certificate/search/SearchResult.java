@@ -1,9 +1,9 @@
 package io.minos.checker.certificate.search;
 
-import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.replay.CertificateStep;
-import io.minos.verifier.internal.store.Cell;
-import io.minos.verifier.internal.store.Mismatch;
+import io.minos.verifier.history.RecordedOperation;
+import io.minos.verifier.replay.CertificateStep;
+import io.minos.verifier.store.Cell;
+import io.minos.verifier.store.Mismatch;
 import java.util.List;
 import java.util.Set;
 

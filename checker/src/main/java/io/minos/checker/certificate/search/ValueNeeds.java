@@ -1,16 +1,16 @@
 package io.minos.checker.certificate.search;
 
-import io.minos.verifier.internal.action.Branch;
-import io.minos.verifier.internal.action.Comparison;
-import io.minos.verifier.internal.action.EntryField;
-import io.minos.verifier.internal.action.Instruction;
-import io.minos.verifier.internal.action.KeyInstructions;
-import io.minos.verifier.internal.action.LeaseInstructions;
-import io.minos.verifier.internal.history.RecordedOperation;
-import io.minos.verifier.internal.store.Cell;
-import io.minos.verifier.internal.store.KeyEntry;
-import io.minos.verifier.internal.store.SequentialStore;
-import io.minos.verifier.internal.store.StoreContract;
+import io.minos.verifier.action.Branch;
+import io.minos.verifier.action.Comparison;
+import io.minos.verifier.action.EntryField;
+import io.minos.verifier.action.Instruction;
+import io.minos.verifier.action.KeyInstructions;
+import io.minos.verifier.action.LeaseInstructions;
+import io.minos.verifier.history.RecordedOperation;
+import io.minos.verifier.store.Cell;
+import io.minos.verifier.store.KeyEntry;
+import io.minos.verifier.store.SequentialStore;
+import io.minos.verifier.store.StoreContract;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import io.minos.format.Key;
 import io.minos.format.Mapping;
 import io.minos.format.Section;
 import io.minos.format.Types;
-import io.minos.verifier.internal.replay.Deviation;
+import io.minos.verifier.replay.Deviation;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.model.Register;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.verifier.internal.history.OperationFamily;
+import io.minos.verifier.history.OperationFamily;
 
 /** Each key by itself is a linearizable register, and revisions order its changes. */
 public final class LinearizableRegister implements Check {

@@ -10,7 +10,7 @@ import io.minos.checker.linear.Partition;
 import io.minos.checker.model.MultiRegister;
 import io.minos.checker.model.Span;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.verifier.internal.history.OperationFamily;
+import io.minos.verifier.history.OperationFamily;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Shapes;
-import io.minos.verifier.internal.store.Mismatch;
+import io.minos.verifier.store.Mismatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

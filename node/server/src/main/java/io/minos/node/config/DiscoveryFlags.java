@@ -1,6 +1,5 @@
 package io.minos.node.config;
 
-import io.minos.node.config.internal.DiscoveryOptions;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collections;

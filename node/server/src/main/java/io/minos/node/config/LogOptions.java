@@ -1,6 +1,5 @@
 package io.minos.node.config;
 
-import io.minos.node.config.internal.LogRotation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.minos.node.config;
 
-import io.minos.node.config.internal.DiscoveryOptions;
-import io.minos.node.config.internal.ProxyOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.minos.node.front;
 import io.minos.node.config.ClientConnections;
 import io.minos.node.front.connection.Connectors;
 import io.minos.node.tls.Tls;
-import io.minos.node.transport.internal.ConnectionLimits;
+import io.minos.node.transport.ConnectionLimits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package io.minos.node.front;
 
 import com.google.protobuf.Message;
 import io.minos.etcd.api.WatchResponse;
-import io.minos.node.transport.internal.ConnectionAccount;
+import io.minos.node.transport.ConnectionAccount;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.Executor;

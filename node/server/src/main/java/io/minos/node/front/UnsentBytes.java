@@ -1,7 +1,7 @@
 package io.minos.node.front;
 
 import io.minos.node.outcome.EtcdError.Code;
-import io.minos.node.transport.internal.ConnectionAccount;
+import io.minos.node.transport.ConnectionAccount;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.server.Request;
 

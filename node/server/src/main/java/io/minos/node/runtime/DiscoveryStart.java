@@ -1,12 +1,12 @@
 package io.minos.node.runtime;
 
+import io.minos.node.config.DiscoveryOptions;
 import io.minos.node.config.NodeConfig;
-import io.minos.node.config.internal.DiscoveryOptions;
-import io.minos.node.discovery.internal.ClusterText;
-import io.minos.node.discovery.internal.DiscoveryException;
-import io.minos.node.discovery.internal.SrvDiscovery;
-import io.minos.node.discovery.internal.StateFile;
-import io.minos.node.discovery.internal.TokenDiscovery;
+import io.minos.node.discovery.ClusterText;
+import io.minos.node.discovery.DiscoveryException;
+import io.minos.node.discovery.SrvDiscovery;
+import io.minos.node.discovery.StateFile;
+import io.minos.node.discovery.TokenDiscovery;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

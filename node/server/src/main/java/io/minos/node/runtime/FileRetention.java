@@ -3,7 +3,7 @@ package io.minos.node.runtime;
 import io.minos.node.config.NodeConfig;
 import io.minos.node.raft.SnapshotMark;
 import io.minos.node.snapshot.FileSnapshotStore;
-import io.minos.node.wal.chronicle.internal.RetainedSegments;
+import io.minos.node.wal.chronicle.RetainedSegments;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.minos.node.runtime;
 
-import io.minos.node.config.internal.LogRotation;
+import io.minos.node.config.LogRotation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.RollingPolicyBase;
 import ch.qos.logback.core.rolling.RolloverFailure;
 import ch.qos.logback.core.rolling.TriggeringPolicy;
-import io.minos.node.config.internal.LogRotation;
+import io.minos.node.config.LogRotation;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.minos.node.replica.ReplicaConfig;
 import io.minos.node.tls.Tls;
 import io.minos.node.transport.HttpPeerTransport;
 import io.minos.node.wal.chronicle.ChronicleWal;
-import io.minos.node.wal.chronicle.internal.RetainedSegments;
+import io.minos.node.wal.chronicle.RetainedSegments;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.minos.node.runtime;
 
+import io.minos.node.config.DiscoveryOptions;
 import io.minos.node.config.NodeConfig;
+import io.minos.node.config.ProxyOptions;
 import io.minos.node.config.TlsOptions;
-import io.minos.node.config.internal.DiscoveryOptions;
-import io.minos.node.config.internal.ProxyOptions;
-import io.minos.node.discovery.internal.DiscoveryException;
-import io.minos.node.discovery.internal.SrvDiscovery;
-import io.minos.node.discovery.internal.TokenDiscovery;
-import io.minos.node.proxy.internal.ProxyClusterFile;
-import io.minos.node.proxy.internal.ProxyServer;
+import io.minos.node.discovery.DiscoveryException;
+import io.minos.node.discovery.SrvDiscovery;
+import io.minos.node.discovery.TokenDiscovery;
+import io.minos.node.proxy.ProxyClusterFile;
+import io.minos.node.proxy.ProxyServer;
 import io.minos.node.tls.Tls;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,6 @@ package io.minos.node.transport;
 import com.google.protobuf.ByteString;
 import io.minos.node.raft.Message;
 import io.minos.node.tls.Tls;
-import io.minos.node.transport.internal.ConnectionLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,7 +1,6 @@
 package io.minos.node.transport;
 
 import io.minos.node.rounds.Round;
-import io.minos.node.transport.internal.FairEndPoint;
 import java.io.IOException;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;

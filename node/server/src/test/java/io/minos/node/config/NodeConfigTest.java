@@ -3,7 +3,6 @@ package io.minos.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.node.config.internal.ProxyOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

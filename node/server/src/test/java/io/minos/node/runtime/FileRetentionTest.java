@@ -6,7 +6,7 @@ import io.minos.node.Eventually;
 import io.minos.node.config.NodeConfig;
 import io.minos.node.raft.SnapshotMark;
 import io.minos.node.snapshot.FileSnapshotStore;
-import io.minos.node.wal.chronicle.internal.RetainedSegments;
+import io.minos.node.wal.chronicle.RetainedSegments;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;

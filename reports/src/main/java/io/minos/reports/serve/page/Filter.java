@@ -1,7 +1,7 @@
 package io.minos.reports.serve.page;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.finding.Triage;
 import io.minos.reports.serve.shelf.JudgedRun;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -2,7 +2,7 @@ package io.minos.reports.serve.page;
 
 import io.minos.reports.Reports;
 import io.minos.reports.VerdictMark;
-import io.minos.reports.internal.finding.TriageText;
+import io.minos.reports.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;

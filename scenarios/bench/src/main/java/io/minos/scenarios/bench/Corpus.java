@@ -4,7 +4,7 @@ import io.minos.checker.linear.Groups.Group;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.named.PorcupineFiles;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
 import io.minos.checker.model.Span;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.runner.Workers;
+import io.minos.scenarios.run.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

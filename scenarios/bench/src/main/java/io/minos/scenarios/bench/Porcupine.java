@@ -3,7 +3,7 @@ package io.minos.scenarios.bench;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.process.Exec;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

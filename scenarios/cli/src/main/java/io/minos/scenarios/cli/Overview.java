@@ -2,7 +2,7 @@ package io.minos.scenarios.cli;
 
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.os.terminal.PlainText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

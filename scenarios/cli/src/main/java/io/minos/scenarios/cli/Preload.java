@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.scenarios.cli.internal.check.CheckCommand;
+import io.minos.scenarios.cli.check.CheckCommand;
 import java.lang.reflect.Field;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli;
 
-import io.minos.scenarios.console.internal.Console;
+import io.minos.scenarios.launch.console.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.scenarios.cli.internal.CommandLineEnvironment;
-import io.minos.scenarios.launch.internal.RunSeries;
-import io.minos.scenarios.launch.internal.RunsInTurn;
+import io.minos.scenarios.cli.common.CommandLineEnvironment;
+import io.minos.scenarios.launch.RunSeries;
+import io.minos.scenarios.launch.RunsInTurn;
 import io.minos.scenarios.scenario.SeedRange;
 import java.io.IOException;
 import java.io.PrintWriter;

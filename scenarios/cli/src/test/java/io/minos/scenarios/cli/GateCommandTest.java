@@ -6,7 +6,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.files.PrunedHistory;
+import io.minos.scenarios.os.PrunedHistory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.coverage.CoverageRows;
-import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.campaign.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;

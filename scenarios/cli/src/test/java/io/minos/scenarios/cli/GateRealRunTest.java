@@ -3,7 +3,7 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.ClientWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
-import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.hunt.draw.ScenarioDraw;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;

@@ -2,8 +2,8 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,8 +2,8 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.scenarios.cli.internal.RunLog;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.scenarios.cli.common.RunLog;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

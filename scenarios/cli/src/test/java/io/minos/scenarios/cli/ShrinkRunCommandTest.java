@@ -3,8 +3,8 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.LostWriteRun;

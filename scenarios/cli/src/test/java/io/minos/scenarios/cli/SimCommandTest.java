@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
-import io.minos.scenarios.cli.internal.sim.SimulationOptions;
+import io.minos.scenarios.cli.sim.SimulationOptions;
 import io.minos.scenarios.sim.search.SimulationDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;

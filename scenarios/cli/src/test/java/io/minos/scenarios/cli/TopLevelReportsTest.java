@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.launch.RunSeries;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
-import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.launch.RunSeries;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

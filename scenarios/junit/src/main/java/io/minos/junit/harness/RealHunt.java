@@ -2,9 +2,9 @@ package io.minos.junit.harness;
 
 import io.minos.junit.port.Judged;
 import io.minos.scenarios.hunt.HuntLimits;
-import io.minos.scenarios.launch.internal.DrawnRuns;
-import io.minos.scenarios.launch.internal.RunRequest;
-import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.launch.DrawnRuns;
+import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.os.terminal.PlainText;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;

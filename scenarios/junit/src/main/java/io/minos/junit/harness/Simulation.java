@@ -6,7 +6,7 @@ import io.minos.junit.port.RunPlan;
 import io.minos.node.mutant.Mutant;
 import io.minos.node.mutant.Planted;
 import io.minos.scenarios.installation.Version;
-import io.minos.scenarios.launch.internal.RunRequest;
+import io.minos.scenarios.launch.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;

@@ -1,8 +1,8 @@
 package io.minos.junit.harness;
 
 import io.minos.junit.MinosException;
-import io.minos.scenarios.files.Sha256;
-import io.minos.scenarios.store.internal.ClassPaths;
+import io.minos.scenarios.os.Sha256;
+import io.minos.scenarios.store.support.ClassPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

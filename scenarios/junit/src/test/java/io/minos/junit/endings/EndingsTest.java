@@ -7,7 +7,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.process.JavaCommand;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.run.Run;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.junit.port.ClusterPlan;
 import io.minos.junit.port.RunPlan;
-import io.minos.scenarios.launch.internal.LaunchedRun;
+import io.minos.scenarios.launch.LaunchedRun;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

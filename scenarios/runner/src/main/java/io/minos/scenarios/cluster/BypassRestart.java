@@ -3,7 +3,7 @@ package io.minos.scenarios.cluster;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.identity.internal.BuildSource;
+import io.minos.scenarios.os.build.BuildSource;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;

@@ -1,17 +1,17 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.nemesis.canary.Canary;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.internal.canary.Canary;
-import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.compose.ComposeProgram;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

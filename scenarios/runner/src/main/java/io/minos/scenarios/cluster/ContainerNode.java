@@ -1,17 +1,17 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Deadline;
-import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.TiedProcess;
-import io.minos.scenarios.container.internal.ComposeProgram;
-import io.minos.scenarios.container.internal.ComposeProject;
-import io.minos.scenarios.container.internal.ContainerDisks;
-import io.minos.scenarios.container.internal.HealthMonitor;
-import io.minos.scenarios.container.internal.RestartPolicy;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Deadline;
+import io.minos.nemesis.threads.Waits;
+import io.minos.scenarios.scenario.compose.ComposeProgram;
+import io.minos.scenarios.scenario.compose.ComposeProject;
+import io.minos.scenarios.scenario.compose.ContainerDisks;
+import io.minos.scenarios.scenario.compose.HealthMonitor;
+import io.minos.scenarios.scenario.compose.RestartPolicy;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

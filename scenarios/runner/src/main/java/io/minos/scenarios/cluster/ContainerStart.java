@@ -1,15 +1,15 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Deadline;
-import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
-import io.minos.scenarios.container.internal.ComposeProject;
-import io.minos.scenarios.container.internal.ComposeSection;
-import io.minos.scenarios.container.internal.ComposeService;
-import io.minos.scenarios.container.internal.HealthMonitor;
-import io.minos.scenarios.container.internal.HealthMonitor.Status;
-import io.minos.scenarios.container.internal.TrialStart;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Deadline;
+import io.minos.nemesis.threads.Waits;
+import io.minos.scenarios.scenario.compose.ComposeProject;
+import io.minos.scenarios.scenario.compose.ComposeSection;
+import io.minos.scenarios.scenario.compose.ComposeService;
+import io.minos.scenarios.scenario.compose.HealthMonitor;
+import io.minos.scenarios.scenario.compose.HealthMonitor.Status;
+import io.minos.scenarios.scenario.compose.TrialStart;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.ShellScripts;
 import io.minos.nemesis.process.Signal;
 import io.minos.nemesis.process.TiedProcess;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.minos.scenarios.cluster;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Recorder;
-import io.minos.scenarios.cluster.internal.NodeStates;
+import io.minos.scenarios.cluster.node.NodeStates;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.StoreNodes;
-import io.minos.scenarios.store.internal.RunKeys;
+import io.minos.scenarios.store.support.RunKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.network.NameServer;
+import io.minos.nemesis.process.ShellScripts;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.NodeTls;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.checker.history.SegmentEnd;
-import io.minos.scenarios.cluster.internal.NodeResources;
+import io.minos.scenarios.cluster.node.NodeResources;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

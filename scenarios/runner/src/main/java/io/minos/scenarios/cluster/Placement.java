@@ -4,7 +4,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.Host;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;

@@ -1,13 +1,13 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.client.HttpTransport;
-import io.minos.nemesis.internal.threads.Deadline;
-import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NodeAddress;
-import io.minos.scenarios.etcd.internal.GatewayProbe;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.nemesis.threads.Deadline;
+import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.process.ShutdownHook;
+import io.minos.scenarios.scenario.etcd.GatewayProbe;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.Closeable;

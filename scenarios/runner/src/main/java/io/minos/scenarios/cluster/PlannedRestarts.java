@@ -4,7 +4,7 @@ import io.minos.nemesis.fault.Restarts;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.internal.image.ImageBuild;
+import io.minos.scenarios.store.image.ImageBuild;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.crash.RecordedDisk;
+import io.minos.nemesis.disk.crash.RecordedDisk;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.TiedProcess;
 import java.io.IOException;

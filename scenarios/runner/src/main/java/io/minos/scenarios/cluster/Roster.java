@@ -1,9 +1,9 @@
 package io.minos.scenarios.cluster;
 
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.ClusterShape;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.minos.scenarios.cluster;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.minos.scenarios.hunt;
 
 import io.minos.checker.measure.state.StateReach;
 import io.minos.reports.plot.Units;
-import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static java.util.stream.Collectors.toList;
 
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
-import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.run.load.Phase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

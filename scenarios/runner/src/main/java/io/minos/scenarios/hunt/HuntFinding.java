@@ -1,10 +1,10 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.verdict.Fingerprint;
-import io.minos.reports.internal.finding.RunFinding;
-import io.minos.reports.internal.finding.Triage;
-import io.minos.reports.internal.finding.TriageText;
-import io.minos.scenarios.files.Sha256;
+import io.minos.reports.finding.RunFinding;
+import io.minos.reports.finding.Triage;
+import io.minos.reports.finding.TriageText;
+import io.minos.scenarios.os.Sha256;
 import io.minos.scenarios.shrink.Symptom;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.campaign.Suite;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.reports.finding.Baseline;
+import io.minos.scenarios.campaign.CampaignDirectory;
+import io.minos.scenarios.campaign.CampaignState;
+import io.minos.scenarios.campaign.Merge;
 import io.minos.scenarios.hunt.HuntJson.Origin;
+import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.suite.CampaignDirectory;
-import io.minos.scenarios.suite.CampaignState;
-import io.minos.scenarios.suite.Merge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

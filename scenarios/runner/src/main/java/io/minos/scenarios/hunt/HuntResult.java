@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.scenarios.suite.Ending;
+import io.minos.scenarios.campaign.Ending;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.hunt.draw.DrawnScenario;
 import io.minos.scenarios.shrink.Symptom;
 import java.io.IOException;
 import java.nio.file.Path;

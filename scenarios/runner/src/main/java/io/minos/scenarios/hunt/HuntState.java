@@ -2,11 +2,11 @@ package io.minos.scenarios.hunt;
 
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.KnownBug;
-import io.minos.reports.internal.finding.Triage;
-import io.minos.scenarios.suite.CampaignRun;
-import io.minos.scenarios.suite.CampaignState;
-import io.minos.scenarios.suite.Ending;
-import io.minos.scenarios.suite.internal.UntestedFaults;
+import io.minos.reports.finding.Triage;
+import io.minos.scenarios.campaign.CampaignRun;
+import io.minos.scenarios.campaign.CampaignState;
+import io.minos.scenarios.campaign.Ending;
+import io.minos.scenarios.campaign.UntestedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.scenarios.draw.Feature;
-import io.minos.scenarios.draw.internal.Condition;
+import io.minos.scenarios.hunt.draw.Condition;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

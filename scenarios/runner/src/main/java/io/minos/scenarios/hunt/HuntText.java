@@ -6,12 +6,12 @@ import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
-import io.minos.reports.internal.finding.ClueText;
+import io.minos.reports.finding.ClueText;
 import io.minos.reports.plot.Units;
-import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.campaign.Ending;
+import io.minos.scenarios.campaign.Shard;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
-import io.minos.scenarios.suite.Ending;
-import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.RunFinding;
-import io.minos.reports.internal.finding.Triage;
-import io.minos.scenarios.suite.CampaignDirectory;
-import io.minos.scenarios.suite.CampaignRun;
-import io.minos.scenarios.suite.Ending;
+import io.minos.reports.finding.RunFinding;
+import io.minos.reports.finding.Triage;
+import io.minos.scenarios.campaign.CampaignDirectory;
+import io.minos.scenarios.campaign.CampaignRun;
+import io.minos.scenarios.campaign.Ending;
 import java.util.List;
 import java.util.Optional;
 

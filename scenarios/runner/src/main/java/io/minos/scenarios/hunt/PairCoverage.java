@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.reports.plot.Units;
-import io.minos.scenarios.draw.internal.Condition;
+import io.minos.scenarios.hunt.draw.Condition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.minos.scenarios.hunt;
 
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
-import io.minos.scenarios.draw.internal.Condition;
+import io.minos.scenarios.hunt.draw.Condition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

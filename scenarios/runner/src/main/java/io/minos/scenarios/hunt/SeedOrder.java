@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.minos.scenarios.logs;
 
 import io.minos.checker.logs.StampedLog;
 import io.minos.format.output.Artifacts;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

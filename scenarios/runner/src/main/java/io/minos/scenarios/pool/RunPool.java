@@ -1,7 +1,7 @@
 package io.minos.scenarios.pool;
 
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Deadline;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.pool.RunOutcome.Cancellation;
 import io.minos.scenarios.process.GracePeriod;

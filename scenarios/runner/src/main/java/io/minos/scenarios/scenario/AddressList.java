@@ -2,7 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.format.Mapping;
 import io.minos.nemesis.process.Placeholders;
-import io.minos.scenarios.scenario.internal.ProgramKeys;
+import io.minos.scenarios.scenario.section.ProgramKeys;
 import io.minos.scenarios.store.Backends;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.minos.scenarios.scenario;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.section.Episode;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.etcd.internal.MemberUrls;
-import io.minos.scenarios.scenario.internal.StoreUrls;
+import io.minos.scenarios.scenario.etcd.MemberUrls;
+import io.minos.scenarios.scenario.section.StoreUrls;
 import io.minos.scenarios.store.AttachableStore;
 import java.net.URI;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.scenario.internal.StormTable;
+import io.minos.scenarios.scenario.section.StormTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -11,7 +11,7 @@ import io.minos.format.Types;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.store.internal.GuaranteeKeys;
+import io.minos.scenarios.store.profile.GuaranteeKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
-import io.minos.scenarios.scenario.internal.StoreAge;
+import io.minos.scenarios.scenario.section.ConfiguredFile;
+import io.minos.scenarios.scenario.section.StoreAge;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.section.ConfiguredFile;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.Stores;
 import java.io.File;

@@ -12,7 +12,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.scenario.internal.StormTable;
+import io.minos.scenarios.scenario.section.StormTable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
-import io.minos.scenarios.store.internal.image.ImageBuild;
+import io.minos.scenarios.store.image.ImageBuild;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

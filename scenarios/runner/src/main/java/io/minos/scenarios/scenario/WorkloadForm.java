@@ -19,7 +19,7 @@ import io.minos.format.Types;
 import io.minos.format.ValueType;
 import io.minos.format.YamlOutput;
 import io.minos.nemesis.process.Placeholders;
-import io.minos.scenarios.workload.internal.AdapterWorkload;
+import io.minos.scenarios.scenario.workload.AdapterWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;

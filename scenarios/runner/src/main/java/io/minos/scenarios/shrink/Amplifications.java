@@ -3,7 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.history.index.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.internal.SweepAim;
+import io.minos.scenarios.scenario.section.SweepAim;
 import io.minos.scenarios.shrink.Observation.Injection;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.section.Episode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.scenario.internal.SweepAim;
+import io.minos.scenarios.scenario.section.SweepAim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.minos.scenarios.shrink;
 
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.container.internal.ComposeSection;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.internal.StoreAge;
+import io.minos.scenarios.scenario.compose.ComposeSection;
+import io.minos.scenarios.scenario.section.StoreAge;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;

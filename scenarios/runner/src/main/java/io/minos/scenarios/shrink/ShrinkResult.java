@@ -4,7 +4,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.reports.Reports;
-import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.scenario.ScenarioCopy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

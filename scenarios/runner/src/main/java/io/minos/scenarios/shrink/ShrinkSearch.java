@@ -3,7 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.Variant.Kinship;
-import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
+import io.minos.scenarios.shrink.episode.FaultTimeline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.minos.scenarios.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.nemesis.process.Signal;
+import io.minos.nemesis.threads.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.os.Sha256;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.reference.ReferenceNode;

@@ -8,7 +8,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.os.FileTrees;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

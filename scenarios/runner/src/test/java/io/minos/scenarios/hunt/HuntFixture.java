@@ -2,12 +2,12 @@ package io.minos.scenarios.hunt;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.draw.Feature;
+import io.minos.reports.finding.Baseline;
+import io.minos.scenarios.campaign.CampaignState;
+import io.minos.scenarios.campaign.Shard;
+import io.minos.scenarios.campaign.Suite;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
-import io.minos.scenarios.suite.CampaignState;
-import io.minos.scenarios.suite.Shard;
-import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

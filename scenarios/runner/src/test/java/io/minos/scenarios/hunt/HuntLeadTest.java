@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.os.terminal.Brief;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.minos.scenarios.hunt;
 import static io.minos.scenarios.hunt.FakeHuntRunner.violating;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.suite.Merge;
-import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.campaign.Merge;
+import io.minos.scenarios.campaign.Shard;
+import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.minos.scenarios.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.measure.state.StateReach;
-import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.hunt.draw.Feature;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

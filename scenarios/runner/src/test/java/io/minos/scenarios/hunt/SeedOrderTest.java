@@ -3,7 +3,7 @@ package io.minos.scenarios.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.draw.internal.FaultFamily;
+import io.minos.scenarios.hunt.draw.FaultFamily;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.minos.scenarios.hunt.FakeHuntRunner.violating;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.cluster.internal.FreeProcessors;
+import io.minos.scenarios.cluster.capacity.FreeProcessors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.scenario.internal.RetryPolicy;
+import io.minos.scenarios.scenario.section.RetryPolicy;
 import java.time.Duration;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.scenarios.plan.Place;
-import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.plan.Place;
+import io.minos.scenarios.scenario.plan.Plan;
 
 /** Refuses a scenario as a run does before it starts. */
 final class Plannable {

@@ -2,8 +2,8 @@ package io.minos.scenarios.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
+import io.minos.scenarios.scenario.plan.Plan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

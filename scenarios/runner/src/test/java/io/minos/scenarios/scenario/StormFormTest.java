@@ -3,7 +3,7 @@ package io.minos.scenarios.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.scenarios.scenario.internal.StormTable;
+import io.minos.scenarios.scenario.section.StormTable;
 import io.minos.scenarios.shrink.ScenarioSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,12 +3,12 @@ package io.minos.scenarios.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.draw.Feature;
-import io.minos.scenarios.launch.internal.DrawnRuns;
-import io.minos.scenarios.launch.internal.RunEnvironment;
-import io.minos.scenarios.launch.internal.RunRequest;
-import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.hunt.draw.Feature;
+import io.minos.scenarios.launch.DrawnRuns;
+import io.minos.scenarios.launch.RunEnvironment;
+import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
+import io.minos.scenarios.scenario.plan.Plan;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

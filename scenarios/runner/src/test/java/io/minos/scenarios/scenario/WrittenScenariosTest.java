@@ -2,7 +2,7 @@ package io.minos.scenarios.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.minos.scenarios.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.nemesis.internal.crash.CrashState;
-import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.nemesis.disk.crash.CrashState;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioCopy;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.internal.SweepAim;
+import io.minos.scenarios.scenario.section.SweepAim;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Exhibit;
 import io.minos.reports.RunFacts;
-import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.finding.RunFindings;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.run.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

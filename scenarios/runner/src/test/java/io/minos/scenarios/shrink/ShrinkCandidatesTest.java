@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.etcd.internal.api.ApiWorkload;
-import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioCopy;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
+import io.minos.scenarios.scenario.etcd.api.ApiWorkload;
 import io.minos.scenarios.shrink.Observation.Injection;
 import java.time.Duration;
 import java.util.List;

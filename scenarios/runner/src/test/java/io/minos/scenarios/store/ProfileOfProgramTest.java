@@ -8,7 +8,7 @@ import io.minos.checker.check.profile.StoreProfile;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import java.util.List;
 import java.util.stream.IntStream;
 

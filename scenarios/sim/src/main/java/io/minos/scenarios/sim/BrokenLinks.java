@@ -7,7 +7,7 @@ import io.minos.nemesis.network.Way;
 import io.minos.node.sim.Network;
 import io.minos.node.sim.Network.Link;
 import io.minos.node.sim.Network.Traffic;
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import io.minos.scenarios.sim.SimulatedKind.Habit;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.node.sim.Randomness;
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import io.minos.scenarios.sim.Swarm.Focus;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.sim;
 
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.minos.checker.rule.watch.WatchWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.checker.workload.WorkloadRegistry;
 import io.minos.node.sim.Randomness;
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import io.minos.scenarios.sim.Swarm.Focus;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.client.operation.RecordedStore;
-import io.minos.scenarios.etcd.internal.kubernetes.Informers;
+import io.minos.scenarios.scenario.etcd.kubernetes.Informers;
 import java.time.Duration;
 import java.util.List;
 

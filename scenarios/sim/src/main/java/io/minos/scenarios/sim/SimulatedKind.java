@@ -3,7 +3,7 @@ package io.minos.scenarios.sim;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.SimulatedMember;
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;

@@ -3,7 +3,7 @@ package io.minos.scenarios.sim;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.internal.StormTable;
+import io.minos.scenarios.scenario.section.StormTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,8 +4,8 @@ import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
-import io.minos.scenarios.plan.Lack;
-import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.scenario.plan.Lack;
+import io.minos.scenarios.scenario.plan.Offer;
 import java.util.Optional;
 
 /**

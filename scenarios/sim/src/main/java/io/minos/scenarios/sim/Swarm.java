@@ -2,7 +2,7 @@ package io.minos.scenarios.sim;
 
 import io.minos.node.sim.Randomness;
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.draw.Dice;
+import io.minos.scenarios.hunt.draw.Dice;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;

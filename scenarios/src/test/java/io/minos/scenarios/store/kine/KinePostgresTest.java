@@ -11,7 +11,7 @@ import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.kubernetes.KubernetesKind;
-import io.minos.sql.internal.postgres.PostgresServer;
+import io.minos.scenarios.store.sql.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

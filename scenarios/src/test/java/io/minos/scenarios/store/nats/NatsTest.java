@@ -9,7 +9,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cli.StoreRuns;
-import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.hunt.draw.ScenarioDraw;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.Stores;

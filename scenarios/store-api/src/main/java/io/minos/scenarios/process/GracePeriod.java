@@ -1,6 +1,6 @@
 package io.minos.scenarios.process;
 
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

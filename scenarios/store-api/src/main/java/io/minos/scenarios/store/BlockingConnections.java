@@ -2,9 +2,9 @@ package io.minos.scenarios.store;
 
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
-import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.nemesis.internal.threads.Deadline;
-import io.minos.scenarios.store.internal.LeaderRedirect;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Deadline;
+import io.minos.scenarios.store.support.LeaderRedirect;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

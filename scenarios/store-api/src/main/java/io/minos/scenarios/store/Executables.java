@@ -1,8 +1,8 @@
 package io.minos.scenarios.store;
 
 import io.minos.nemesis.disk.IoTracer;
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Exec;
+import io.minos.nemesis.process.ShellScripts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

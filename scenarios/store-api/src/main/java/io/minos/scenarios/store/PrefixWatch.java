@@ -7,7 +7,7 @@ import io.minos.client.CallFailedException;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchedStream;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -5,7 +5,7 @@ import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store;
 
 import io.minos.checker.check.profile.ProfileException;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.minos.scenarios.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.store.internal.FileCache;
+import io.minos.scenarios.store.support.FileCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

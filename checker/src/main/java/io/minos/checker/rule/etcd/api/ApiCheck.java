@@ -15,7 +15,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.history.index.EventIndex;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.verifier.internal.history.OperationFamily;
+import io.minos.verifier.history.OperationFamily;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.minos.checker.rule.etcd.imported;
 
-import io.minos.verifier.internal.action.WatchDelivery;
+import io.minos.verifier.action.WatchDelivery;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.minos.node.front.connection;
 
+import io.minos.node.transport.FairEndPoint;
 import io.minos.node.transport.RoundConnector;
-import io.minos.node.transport.internal.FairEndPoint;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;

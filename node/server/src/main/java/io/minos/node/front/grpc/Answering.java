@@ -1,6 +1,6 @@
 package io.minos.node.front.grpc;
 
-import io.minos.node.front.internal.LongTasks;
+import io.minos.node.front.LongTasks;
 import io.minos.node.rounds.Round;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,6 +1,5 @@
 package io.minos.node.wal.chronicle;
 
-import io.minos.node.wal.chronicle.internal.RetainedSegments;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

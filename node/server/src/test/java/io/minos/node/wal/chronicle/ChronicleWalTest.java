@@ -16,7 +16,6 @@ import io.minos.node.wal.RecordCodec;
 import io.minos.node.wal.SegmentScan;
 import io.minos.node.wal.WalFailedException;
 import io.minos.node.wal.WalOpenException;
-import io.minos.node.wal.chronicle.internal.RetainedSegments;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.minos.scenarios.bench.cli;
 
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.scenarios.bench.IsolationBench;
 import io.minos.scenarios.bench.LinearBench;
-import io.minos.scenarios.bench.internal.IsolationBench;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.cli.internal.check.SubjectOptions;
-import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.cli.check.SubjectOptions;
+import io.minos.scenarios.cli.common.Subcommand;
+import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;

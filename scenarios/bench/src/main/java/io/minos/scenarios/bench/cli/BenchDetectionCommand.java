@@ -1,15 +1,15 @@
 package io.minos.scenarios.bench.cli;
 
 import io.minos.checker.finding.known.KnownBugs;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.bench.detection.DetectionBench;
 import io.minos.scenarios.bench.detection.DetectionPlan;
 import io.minos.scenarios.bench.detection.DetectionSubject;
 import io.minos.scenarios.bench.detection.SearchMethod;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.console.internal.ExitCodes;
-import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.launch.console.ExitCodes;
+import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.search.MutantSearch;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.bench.cli;
 
+import io.minos.scenarios.bench.arrivals.ArrivalBench;
 import io.minos.scenarios.bench.grpc.DriverBench;
-import io.minos.scenarios.bench.internal.arrivals.ArrivalBench;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.launch.internal.RunRequest;
+import io.minos.scenarios.cli.common.Subcommand;
+import io.minos.scenarios.launch.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;

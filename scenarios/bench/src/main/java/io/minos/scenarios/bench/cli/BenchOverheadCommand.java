@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.cli;
 
-import io.minos.scenarios.bench.internal.overhead.OverheadBench;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.bench.overhead.OverheadBench;
+import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.bench.cli;
 
-import io.minos.scenarios.bench.internal.storemutation.StoreMutationBench;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.bench.storemutation.StoreMutationBench;
+import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.minos.scenarios.bench.cli;
 
 import io.minos.scenarios.bench.WitnessBench;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.cli.common.Subcommand;
+import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.cli;
 
-import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.launch.internal.Destination;
+import io.minos.scenarios.launch.Destination;
+import io.minos.scenarios.os.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.bench.cli;
 
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.bench.detection;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.threads.Deadline;
 import io.minos.reports.Reports;
-import io.minos.scenarios.bench.internal.BenchProcess;
-import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.bench.BenchProcess;
+import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

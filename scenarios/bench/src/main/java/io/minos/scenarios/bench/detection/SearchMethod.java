@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.detection;
 
-import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.os.Sha256;
+import io.minos.scenarios.scenario.catalogue.Catalogue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchGrpc;
 import io.minos.etcd.api.WatchRequest;
 import io.minos.etcd.api.WatchResponse;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.threads.Deadline;
 import io.minos.scenarios.bench.Round;
 import java.nio.ByteBuffer;
 import java.time.Duration;

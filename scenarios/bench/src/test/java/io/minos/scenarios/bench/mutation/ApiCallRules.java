@@ -12,7 +12,7 @@ import io.minos.checker.history.ByteText;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.etcd.api.RpcProto;
-import io.minos.scenarios.load.FinalReads;
+import io.minos.scenarios.run.load.FinalReads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

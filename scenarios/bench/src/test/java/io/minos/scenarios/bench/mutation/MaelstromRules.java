@@ -14,7 +14,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import io.minos.scenarios.run.maelstrom.MaelstromHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -3,8 +3,8 @@ package io.minos.scenarios.bench.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.minos.scenarios.launch.internal.Destination;
-import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.launch.Destination;
+import io.minos.scenarios.launch.RunSeries;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

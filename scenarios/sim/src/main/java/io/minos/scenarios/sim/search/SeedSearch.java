@@ -1,6 +1,6 @@
 package io.minos.scenarios.sim.search;
 
-import io.minos.scenarios.runner.Workers;
+import io.minos.scenarios.run.Workers;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedScenario;
 import java.util.Collections;

@@ -13,7 +13,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.format.output.Artifacts;
 import io.minos.node.sim.EventLog;
 import io.minos.reports.Reports;
-import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.run.Run;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.Violation;
 import java.io.BufferedWriter;

@@ -13,7 +13,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.WorldOptions;
 import io.minos.reports.Reports;
-import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.run.Run;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.sim.Played;

@@ -5,7 +5,7 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.AuthCalls;
 import io.minos.client.operation.Operation;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.store.Journal;
 import java.io.IOException;
 import java.time.Duration;

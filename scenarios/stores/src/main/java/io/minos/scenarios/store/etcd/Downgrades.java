@@ -4,7 +4,7 @@ import io.minos.client.CallError;
 import io.minos.client.Rpc;
 import io.minos.etcd.api.DowngradeRequest;
 import io.minos.etcd.api.DowngradeRequest.DowngradeAction;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.threads.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

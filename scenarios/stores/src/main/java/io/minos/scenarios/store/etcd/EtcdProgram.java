@@ -8,7 +8,7 @@ import io.minos.scenarios.store.NodeTls;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URL;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.etcd;
 
 import io.minos.scenarios.store.SettingRange;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.minos.client.operation.AuthCalls;
 import io.minos.etcd.api.AuthenticateRequest;
 import io.minos.etcd.api.AuthenticateResponse;
 import io.minos.etcd.api.RangeRequest;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

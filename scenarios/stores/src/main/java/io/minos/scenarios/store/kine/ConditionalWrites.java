@@ -18,7 +18,7 @@ import io.minos.client.operation.WatchedStream;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.TxnResponse;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.threads.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.probe.ScratchNode;
-import io.minos.sql.internal.postgres.PostgresServer;
+import io.minos.scenarios.store.sql.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

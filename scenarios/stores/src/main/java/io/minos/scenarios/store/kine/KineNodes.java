@@ -19,7 +19,7 @@ import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
-import io.minos.sql.internal.postgres.PostgresServer;
+import io.minos.scenarios.store.sql.postgres.PostgresServer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -11,7 +11,7 @@ import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.sql.internal.postgres.PostgresServer;
+import io.minos.scenarios.store.sql.postgres.PostgresServer;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.store.PrefixWatch;
-import io.minos.scenarios.store.internal.OutdatedVersions;
+import io.minos.scenarios.store.support.OutdatedVersions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

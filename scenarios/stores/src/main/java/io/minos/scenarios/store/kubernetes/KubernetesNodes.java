@@ -6,7 +6,7 @@ import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;

@@ -4,7 +4,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
-import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.ShellScripts;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;

@@ -3,7 +3,7 @@ package io.minos.scenarios.store.nats;
 import io.minos.checker.workload.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
-import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.store.PrefixWatch;
 import io.nats.client.Connection;
 import io.nats.client.ConnectionListener;

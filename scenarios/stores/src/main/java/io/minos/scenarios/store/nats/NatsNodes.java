@@ -6,7 +6,7 @@ import io.minos.checker.check.WatchLimits;
 import io.minos.client.CallFailedException;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.OperatorActions;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;

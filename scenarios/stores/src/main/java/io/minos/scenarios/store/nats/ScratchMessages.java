@@ -1,7 +1,7 @@
 package io.minos.scenarios.store.nats;
 
 import io.minos.client.CallFailedException;
-import io.minos.nemesis.internal.threads.Deadline;
+import io.minos.nemesis.threads.Deadline;
 import io.nats.client.impl.Headers;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;

@@ -4,7 +4,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.internal.image.ImageClients;
+import io.minos.scenarios.store.image.ImageClients;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.etcd.EtcdNodes;
 import io.minos.scenarios.store.etcd.EtcdProgram;
 import io.minos.scenarios.store.etcd.RenamedFlags;
-import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.profile.ProgramProfile;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.DirectoryStream;

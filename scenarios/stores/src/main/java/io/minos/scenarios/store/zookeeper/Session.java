@@ -3,7 +3,7 @@ package io.minos.scenarios.store.zookeeper;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
 import io.minos.client.Outcome;
-import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.scenarios.store.PrefixWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;

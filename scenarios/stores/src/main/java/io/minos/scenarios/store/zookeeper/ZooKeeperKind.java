@@ -3,7 +3,7 @@ package io.minos.scenarios.store.zookeeper;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.internal.image.ImageClients;
+import io.minos.scenarios.store.image.ImageClients;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Path;

@@ -1,5 +1,0 @@
-/** Reads the lines of a history, and translates each operation into actions. */
-@NullMarked
-package io.minos.verifier.internal.history;
-
-import org.jspecify.annotations.NullMarked;

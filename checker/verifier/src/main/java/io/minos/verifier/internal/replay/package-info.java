@@ -1,5 +1,0 @@
-/** The certificate, and the rules for its steps: real time, completeness, and the windows of faults. */
-@NullMarked
-package io.minos.verifier.internal.replay;
-
-import org.jspecify.annotations.NullMarked;

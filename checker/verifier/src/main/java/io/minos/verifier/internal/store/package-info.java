@@ -1,5 +1,0 @@
-/** One sequential store with keys, revisions, leases and compactions, written from the documentation of etcd. */
-@NullMarked
-package io.minos.verifier.internal.store;
-
-import org.jspecify.annotations.NullMarked;

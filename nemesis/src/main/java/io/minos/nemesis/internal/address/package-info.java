@@ -1,5 +1,0 @@
-/** The fault after which nodes have other IP addresses. */
-@NullMarked
-package io.minos.nemesis.internal.address;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shows on a throwaway process that a mechanism of faults has its whole effect on this machine. */
-@NullMarked
-package io.minos.nemesis.internal.canary;
-
-import org.jspecify.annotations.NullMarked;

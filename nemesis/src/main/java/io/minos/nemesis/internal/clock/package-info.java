@@ -1,5 +1,0 @@
-/** Faults that skew a node's wall clock. */
-@NullMarked
-package io.minos.nemesis.internal.clock;
-
-import org.jspecify.annotations.NullMarked;

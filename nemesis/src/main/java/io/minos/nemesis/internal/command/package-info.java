@@ -1,5 +1,0 @@
-/** The fault that a user's commands inject and heal. */
-@NullMarked
-package io.minos.nemesis.internal.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Faults of the links between nodes, and between clients and nodes. */
-@NullMarked
-package io.minos.nemesis.internal.network;
-
-import org.jspecify.annotations.NullMarked;

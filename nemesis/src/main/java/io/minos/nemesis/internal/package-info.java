@@ -1,5 +1,0 @@
-/** What every kind of fault is built from: its definition, its parameters and its life cycle. */
-@NullMarked
-package io.minos.nemesis.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Detects the requests and log lines that trigger a fault. */
-@NullMarked
-package io.minos.nemesis.internal.trigger;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.minos.node.config.internal;
-
-import org.jspecify.annotations.NullMarked;

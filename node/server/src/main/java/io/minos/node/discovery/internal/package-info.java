@@ -1,4 +1,0 @@
-@NullMarked
-package io.minos.node.discovery.internal;
-
-import org.jspecify.annotations.NullMarked;

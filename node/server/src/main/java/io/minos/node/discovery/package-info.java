@@ -1,0 +1,4 @@
+@NullMarked
+package io.minos.node.discovery;
+
+import org.jspecify.annotations.NullMarked;

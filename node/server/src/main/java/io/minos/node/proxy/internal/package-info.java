@@ -1,4 +1,0 @@
-@NullMarked
-package io.minos.node.proxy.internal;
-
-import org.jspecify.annotations.NullMarked;

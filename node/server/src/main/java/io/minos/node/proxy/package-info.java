@@ -1,0 +1,4 @@
+@NullMarked
+package io.minos.node.proxy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The files for CI of a command that makes or checks several runs. */
-@NullMarked
-package io.minos.reports.internal.summary;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.minos.scenarios.bench.internal.overhead;
-
-/** Does nothing, so that the start of a JVM can be timed. */
-public final class EmptyProgram {
-    private EmptyProgram() {}
-
-    public static void main(String[] arguments) {}
-}

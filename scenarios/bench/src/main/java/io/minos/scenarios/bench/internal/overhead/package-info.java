@@ -1,5 +1,0 @@
-/** Measures the time and the memory that Minos itself adds to a test. */
-@NullMarked
-package io.minos.scenarios.bench.internal.overhead;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What several benchmarks share. */
-@NullMarked
-package io.minos.scenarios.bench.internal;
-
-import org.jspecify.annotations.NullMarked;

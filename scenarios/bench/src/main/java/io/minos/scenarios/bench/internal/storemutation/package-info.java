@@ -1,5 +1,0 @@
-/** Tests the questions that Minos asks: it mutates the plain store, and expects INVALID for each mutant. */
-@NullMarked
-package io.minos.scenarios.bench.internal.storemutation;
-
-import org.jspecify.annotations.NullMarked;

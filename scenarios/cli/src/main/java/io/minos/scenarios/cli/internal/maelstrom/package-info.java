@@ -1,5 +1,0 @@
-/** The commands for programs that speak Maelstrom's protocol. */
-@NullMarked
-package io.minos.scenarios.cli.internal.maelstrom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The commands that run scenarios on real processes, or continue with such runs. */
-@NullMarked
-package io.minos.scenarios.cli.internal.run;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The simulator's commands. */
+@NullMarked
+package io.minos.scenarios.cli.sim;
+
+import org.jspecify.annotations.NullMarked;

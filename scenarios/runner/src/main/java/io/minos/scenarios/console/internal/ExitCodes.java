@@ -1,9 +1,0 @@
-package io.minos.scenarios.console.internal;
-
-/** The exit codes that are no verdict. */
-public final class ExitCodes {
-    public static final int USAGE = 254;
-    public static final int HARNESS_FAILED = 255;
-
-    private ExitCodes() {}
-}

@@ -1,5 +1,0 @@
-/** Turns a Compose file into a project that belongs to one run, and talks to the container engine. */
-@NullMarked
-package io.minos.scenarios.container.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tries once each thing that a run needs of a store, and says what works and what to change. */
-@NullMarked
-package io.minos.scenarios.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The workloads {@code api} and {@code auth}, which draw any request that etcd's schema allows. Pure. */
-@NullMarked
-package io.minos.scenarios.etcd.internal.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The traffic of kube-apiserver. Nothing here has a clock, a thread or randomness of its own. */
-@NullMarked
-package io.minos.scenarios.etcd.internal.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

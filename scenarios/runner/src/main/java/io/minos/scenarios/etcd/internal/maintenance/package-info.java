@@ -1,5 +1,0 @@
-/** The workload {@code maintenance}: what operators and monitors ask during the load. */
-@NullMarked
-package io.minos.scenarios.etcd.internal.maintenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Digests of files, and copying and deleting directory trees. */
-@NullMarked
-package io.minos.scenarios.files;
-
-import org.jspecify.annotations.NullMarked;

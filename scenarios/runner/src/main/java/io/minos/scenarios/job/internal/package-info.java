@@ -1,5 +1,0 @@
-/** Writes the manifests that run an experiment as a Job, beside the StatefulSet that it attaches to. */
-@NullMarked
-package io.minos.scenarios.job.internal;
-
-import org.jspecify.annotations.NullMarked;

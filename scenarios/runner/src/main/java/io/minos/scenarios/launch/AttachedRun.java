@@ -1,0 +1,94 @@
+package io.minos.scenarios.launch;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.cluster.attach.GuestCluster;
+import io.minos.scenarios.cluster.attach.etcd.ExistingCluster;
+import io.minos.scenarios.launch.console.Interruption;
+import io.minos.scenarios.launch.console.ProgressLine;
+import io.minos.scenarios.run.Options;
+import io.minos.scenarios.run.Run;
+import io.minos.scenarios.run.schedule.Faults;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.plan.Plan;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * One scenario with one seed, against a cluster that runs already.
+ *
+ * @param again the command line that does it again
+ * @param written the scenario as its file has it
+ */
+public record AttachedRun(RunEnvironment environment, Plan plan, String store, long seed, String again,
+        Opener opener, boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
+    /** Reaches the cluster for the run with this directory. */
+    interface Opener {
+        GuestCluster open(Path directory) throws IOException;
+    }
+
+    private Scenario scenario() {
+        return plan.scenario();
+    }
+
+    /** Refuses hosts that do not match the members, before the user confirms the run. It writes nothing. */
+    public void checkHosts() {
+        if (scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
+            try {
+                opener.open(Path.of(name())).close();
+            } catch (IOException e) {
+                throw new HarnessFailure(String.valueOf(e.getMessage()), e);
+            }
+        }
+    }
+
+    /** As directories are called. */
+    @Override
+    public String name() {
+        return scenario().name() + "-" + seed;
+    }
+
+    @Override
+    public Duration length() {
+        return scenario().expectedRunTime();
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal) {
+        return perform(directory, terminal, terminal);
+    }
+
+    /** @param cleanup is told what was removed from the cluster, last of all and however the run ends */
+    public Judgement perform(Path directory, PrintWriter terminal, PrintWriter cleanup) {
+        var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
+        List<String> lastLines = new ArrayList<>();
+        List<GuestCluster> attached = new CopyOnWriteArrayList<>();
+        var narration = new RunNarration(environment, options, terminal);
+        narration.begin(store, plan.differences());
+        try (var interruption = new Interruption(cleanup, () -> "what was recorded is in " + directory,
+                () -> attached.stream().map(GuestCluster::leaveAndReport).toList())) {
+            Judgement judgement = narration.tell(() -> {
+                var progress = ProgressLine.withNotices(terminal);
+                try (var cluster = opener.open(directory); var printer = narration.follow(progress, terminal)) {
+                    attached.add(cluster);
+                    try {
+                        return new Run(plan, options, cluster,
+                                (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+                    } finally {
+                        lastLines.add(cluster.leaveAndReport());
+                    }
+                }
+            });
+            narration.end();
+            return judgement;
+        } finally {
+            lastLines.forEach(cleanup::println);
+            cleanup.flush();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.minos.scenarios.launch;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.cluster.capacity.ClusterFootprint;
+import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.run.maelstrom.cluster.MaelstromScenario;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.plan.Plan;
+import io.minos.scenarios.shrink.ScenarioRunner;
+import io.minos.scenarios.store.StoreProgram;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Performs the runs of a shrink as {@code minos run} would, without printing anything. */
+public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
+    @Override
+    public Judgement run(Path file, Path directory, boolean failFast) {
+        return run(file, directory, failFast, Optional.empty());
+    }
+
+    Judgement run(Path file, Path directory, boolean failFast, Optional<ClusterFootprint> footprint) {
+        RunRequest request = new RunRequest(environment).failFast(failFast);
+        return request.unsegmented(file.toString(), request.scenario(file.toString()).seed().orElseThrow())
+                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
+    }
+
+    /** @throws ScenarioException if the store of a run is no longer here, or is another version now */
+    public void requireRunnable(Scenario scenario, Judgement judgement) {
+        if (scenario.cluster().isMaelstrom()) {
+            MaelstromScenario.of(scenario);
+            return;
+        }
+        StoreProgram program = environment.program(scenario.cluster().target());
+        Plan.of(scenario, program, true);
+        String judged = new Provenance(judgement.run()).fact("targetVersion");
+        // The reference node has the version of Minos, so an older run could never be shrunk.
+        if (!program.version().equals(Version.ofNode()) && !judged.isEmpty() && !judged.equals(program.version())) {
+            throw new ScenarioException("the run checked " + program.name() + " " + judged + ", and "
+                    + scenario.cluster().target() + " is " + program.version()
+                    + " now; install that version, or repeat the run with this one");
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Plans and performs runs, series, campaigns and hunts, for the command line, JUnit and Java programs. */
-@NullMarked
-package io.minos.scenarios.launch.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Maelstrom programs as a cluster and a load for the runner. */
-@NullMarked
-package io.minos.scenarios.maelstrom.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A network in memory between programs that speak Maelstrom's protocol, their clients, and the services that they may ask. */
-@NullMarked
-package io.minos.scenarios.maelstrom.network;
-
-import org.jspecify.annotations.NullMarked;

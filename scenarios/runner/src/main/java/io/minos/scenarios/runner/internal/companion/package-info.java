@@ -1,5 +1,0 @@
-/** The clients of the workloads that accompany a load: ballast, long-lived and vanishing clients. */
-@NullMarked
-package io.minos.scenarios.runner.internal.companion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Plays the episodes of a scenario while the load runs. */
-@NullMarked
-package io.minos.scenarios.runner.internal.episode;
-
-import org.jspecify.annotations.NullMarked;

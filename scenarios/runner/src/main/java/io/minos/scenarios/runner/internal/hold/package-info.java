@@ -1,5 +1,0 @@
-/** Holds a cluster at its first violation, so that a person can look into its nodes. */
-@NullMarked
-package io.minos.scenarios.runner.internal.hold;
-
-import org.jspecify.annotations.NullMarked;

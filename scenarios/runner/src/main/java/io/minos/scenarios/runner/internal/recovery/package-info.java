@@ -1,5 +1,0 @@
-/** Minos's own requests after the heal: the probes of the recovery, and the final reads. */
-@NullMarked
-package io.minos.scenarios.runner.internal.recovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Rounds: a storm or an episode, a calm, and a comparison of all nodes. */
-@NullMarked
-package io.minos.scenarios.runner.internal.round;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Injects and heals faults at their triggers. It takes all time from a clock, and all else from events. */
-@NullMarked
-package io.minos.scenarios.runner.internal.schedule;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps an experiment from adding its faults to an outage that it did not cause. */
-@NullMarked
-package io.minos.scenarios.runner.internal.steady;
-
-import org.jspecify.annotations.NullMarked;

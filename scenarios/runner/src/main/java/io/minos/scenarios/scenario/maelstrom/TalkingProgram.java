@@ -1,0 +1,199 @@
+package io.minos.scenarios.scenario.maelstrom;
+
+import io.minos.format.output.Artifacts;
+import io.minos.nemesis.process.FileWatch;
+import io.minos.nemesis.process.TiedProcess;
+import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Waits;
+import io.minos.scenarios.logs.assertion.AssertionCollector;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** A program whose input and output are messages, one a line, and whose errors go to a log. Thread-safe. */
+public final class TalkingProgram implements Closeable {
+    private static final int LINE_BYTES_MAX = 16 << 20;
+    /** A program that says more than anybody takes has to wait. */
+    private static final int UNREAD_MAX = 64;
+    private static final int SHOWN_MAX = 120;
+    /** No line is empty. */
+    private static final Line END = new Line("", false);
+    /** No line is blank either. Nothing is read after it. */
+    private static final Line TOO_LONG = new Line(" ", false);
+
+    /** @param isCutOff whether the output has ended within it */
+    private record Line(String text, boolean isCutOff) {}
+
+    private final TiedProcess process;
+    private final BlockingQueue<Line> lines = new ArrayBlockingQueue<>(UNREAD_MAX);
+    /** One for each character that may wait in {@code lines}. */
+    private final Semaphore room = new Semaphore(LINE_BYTES_MAX);
+    private final Thread reader;
+
+    private TalkingProgram(TiedProcess process) {
+        this.process = process;
+        reader = Daemons.start("maelstrom-reader", this::read);
+    }
+
+    /** @param log gets what it prints on its standard error, after what is there */
+    public static TalkingProgram start(List<String> command, Path log) throws IOException {
+        return start(command, log, Path.of("").toAbsolutePath(), Map.of(), Optional.empty());
+    }
+
+    /** The same in another directory, with more environment variables, and with a watch for the files that it uses. */
+    public static TalkingProgram start(List<String> command, Path log, Path directory, Map<String, String> variables,
+            Optional<FileWatch> watch) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectError(Artifacts.outputTo(log));
+        builder.environment().putAll(variables);
+        return new TalkingProgram(
+                AssertionCollector.start(builder, log, ready -> TiedProcess.startWithInput(ready, watch)));
+    }
+
+    /** Returns the process that was started. */
+    public Process process() {
+        return process.root();
+    }
+
+    /**
+     * Waits while the program has not read what a pipe holds, some 64 KiB.
+     *
+     * @throws IOException it has ended, or closed its input
+     */
+    public void send(Message message) throws IOException {
+        sendLine(message.line());
+    }
+
+    /**
+     * Sends a line, and returns the next line as {@link #next(Duration, Function)} does. The time covers both. A
+     * program that has not even taken the line by then is killed, since nothing else ends a write to a full pipe.
+     */
+    public <T> Optional<T> exchange(String line, Duration within, Function<String, T> parser) throws IOException {
+        long endNanos = System.nanoTime() + within.toNanos();
+        var sent = new CompletableFuture<Boolean>().completeOnTimeout(false, within.toNanos(), TimeUnit.NANOSECONDS);
+        sent.thenAccept(inTime -> {
+            if (!inTime) process.root().destroyForcibly();
+        });
+        try {
+            sendLine(line);
+        } catch (IOException e) {
+            // It has ended, and its output tells how.
+        }
+        return sent.complete(true) ? next(Duration.ofNanos(endNanos - System.nanoTime()), parser) : Optional.empty();
+    }
+
+    private synchronized void sendLine(String line) throws IOException {
+        OutputStream input = process.root().getOutputStream();
+        input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        input.flush();
+    }
+
+    /**
+     * The next message that it says.
+     *
+     * @return empty: it says nothing in this time
+     * @throws EOFException it will never say anything again
+     * @throws IllegalArgumentException it said something else; the message says what, for a person
+     */
+    public Optional<Message> next(Duration within) throws IOException {
+        return next(within, Message::parse);
+    }
+
+    /** Returns the next line as {@code parser} reads it, which throws a clause about a line that it cannot read. */
+    public <T> Optional<T> next(Duration within, Function<String, T> parser) throws IOException {
+        Line line;
+        line = Waits.get(() -> lines.poll(Math.max(0, within.toNanos()), TimeUnit.NANOSECONDS));
+        if (line == null) {
+            return Optional.empty();
+        } else if (line.equals(END)) {
+            lines.offer(END); // whoever asks again is told the same
+            throw new EOFException("ended" + status());
+        } else if (line.equals(TOO_LONG)) {
+            throw new IllegalArgumentException("printed a line of more than " + (LINE_BYTES_MAX >> 20) + " MiB, the limit of a message");
+        }
+        String text = line.text();
+        room.release(text.length());
+        try {
+            return Optional.of(parser.apply(text));
+        } catch (IllegalArgumentException e) {
+            String shown = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
+            if (line.isCutOff()) {
+                throw new EOFException("ended" + status() + " in the middle of the line \"" + shown + "\"");
+            }
+            throw new IllegalArgumentException("printed \"" + shown + "\", which " + e.getMessage(), e);
+        }
+    }
+
+    private String status() throws IOException {
+        return Waits.get(() -> process.root().waitFor(1, TimeUnit.SECONDS) ? " with exit status " + process.root().exitValue() : " its output");
+    }
+
+    public boolean isAlive() {
+        return process.root().isAlive();
+    }
+
+    private void read() {
+        try (InputStream output = new BufferedInputStream(process.root().getInputStream())) {
+            var line = new ByteArrayOutputStream();
+            for (int next = output.read(); next >= 0; next = output.read()) {
+                if (next == '\n' || next == '\r') {
+                    take(line, false);
+                } else if (line.size() < LINE_BYTES_MAX) {
+                    line.write(next);
+                } else {
+                    line.reset();
+                    lines.put(TOO_LONG);
+                    break;
+                }
+            }
+            take(line, true);
+        } catch (IOException e) {
+            // closed, which is an end as well
+        } catch (InterruptedException e) {
+            return; // nobody asks any more
+        }
+        tellEnd();
+    }
+
+    private void take(ByteArrayOutputStream line, boolean isCutOff) throws InterruptedException {
+        String text = line.toString(StandardCharsets.UTF_8).strip();
+        line.reset();
+        if (!text.isEmpty()) {
+            room.acquire(text.length());
+            lines.put(new Line(text, isCutOff));
+        }
+    }
+
+    private void tellEnd() {
+        try {
+            lines.put(END);
+        } catch (InterruptedException e) {
+            // nobody asks any more
+        }
+    }
+
+    /** Ends it, with all that came of it. The reader ends last, so that the program never meets a closed pipe. */
+    @Override
+    public void close() throws IOException {
+        try {
+            process.end();
+        } finally {
+            reader.interrupt();
+        }
+    }
+}

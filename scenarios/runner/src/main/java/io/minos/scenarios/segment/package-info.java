@@ -1,5 +1,0 @@
-/** Divides a long run into segments that share one cluster, and checks them one by one. */
-@NullMarked
-package io.minos.scenarios.segment;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides which shapes a run sends, and gives them to the requests of its workloads. */
-@NullMarked
-package io.minos.scenarios.shape.internal;
-
-import org.jspecify.annotations.NullMarked;

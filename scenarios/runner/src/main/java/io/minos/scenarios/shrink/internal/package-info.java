@@ -1,5 +1,0 @@
-/** Turns a shrunk finding into a scenario for the user's repository. */
-@NullMarked
-package io.minos.scenarios.shrink.internal;
-
-import org.jspecify.annotations.NullMarked;

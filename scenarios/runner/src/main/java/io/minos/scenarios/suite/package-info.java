@@ -1,5 +1,0 @@
-/** Campaigns: many runs of real processes, planned by a suite, in parts on several machines, and joined again. */
-@NullMarked
-package io.minos.scenarios.suite;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs users' own workloads: those that a scenario file defines, their programs, their probes and their final reads. */
-@NullMarked
-package io.minos.scenarios.workload.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What stores declare for nodes that run from container images. */
-@NullMarked
-package io.minos.scenarios.store.internal.image;
-
-import org.jspecify.annotations.NullMarked;
