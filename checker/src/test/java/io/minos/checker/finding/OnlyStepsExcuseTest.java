@@ -266,6 +266,21 @@ class OnlyStepsExcuseTest {
         assertThat(check(script.judge(directory), "lock").verdict() == Verdict.INVALID).isEqualTo(isWrong);
     }
 
+    @ParameterizedTest
+    @CsvSource({"election-campaign, 2, false", "election-campaign, 3, true", "service-lock, 2, false",
+        "service-lock, 3, true", "election-proclaim, 1, true"})
+    void only_a_lease_that_has_ended_is_refused_in_a_queue(String f, long lease, boolean isWrong) {
+        String leader = "'key':'v/e/1','rev':2";
+        Script script = new Script("").ok("lease-grant", "'lease':1,'ttl':600", "", 1)
+                .ok("lease-grant", "'lease':2,'ttl':600", "", 1).ok("lease-grant", "'lease':3,'ttl':600", "", 1)
+                .ok("election-campaign", "'name':'v/e','lease':1,'value':'a'", leader, 2)
+                .ok("lease-revoke", "'lease':2", "", 2)
+                .fail(f, "'name':'v/e','lease':" + lease + (f.equals("service-lock") ? "" : ",'value':'b'")
+                        + (lease == 1 ? "," + leader : ""), "lease-not-found");
+
+        assertThat(script.judge(directory).verdict() == Verdict.INVALID).isEqualTo(isWrong);
+    }
+
     @Test
     void a_lease_is_lost_together_with_its_key() {
         Function<Boolean, Judgement> run = comesBack -> new Script(NOT_DURABLE).ok("lease-grant", "'lease':1,'ttl':600", "")

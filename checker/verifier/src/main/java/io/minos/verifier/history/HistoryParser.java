@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryParser {
     /** The errors that say something about the store's state, each with the operations in which it does. */
     private static final Map<String, Pattern> REFUSALS = Map.of(
-            LeaseInstructions.LEASE_NOT_FOUND, Pattern.compile("lease-put|lease-revoke|lock-try|api-.*"),
+            LeaseInstructions.LEASE_NOT_FOUND, Pattern.compile(
+                    "lease-put|lease-revoke|lock-try|election-campaign|election-proclaim|service-lock|api-.*"),
             LeaseInstructions.LEASE_EXISTS, Pattern.compile("(api-)?lease-grant"),
             RevisionInstructions.COMPACTED, Pattern.compile("read-at|compact|api-.*"),
             RevisionInstructions.FUTURE_REVISION, Pattern.compile("read-at|compact|api-.*"),
@@ -222,7 +223,8 @@ public final class HistoryParser {
             builder.addTwo(begin, instruction, serializable);
         } else if (exchange.isOk() && exchange.f().equals("compact")) {
             builder.addTwo(Instruction.of(instruction, begin), new RevisionInstructions.AfterCompaction(begin), false);
-        } else if (exchange.f().equals("election-campaign") || exchange.f().equals("service-lock")) {
+        } else if (builder.refusal == null
+                && (exchange.f().equals("election-campaign") || exchange.f().equals("service-lock"))) {
             builder.addWait(Instruction.of(instruction, begin), translator.endOfWait(begin));
         } else {
             builder.add(instruction, serializable);
