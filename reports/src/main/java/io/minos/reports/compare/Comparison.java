@@ -49,9 +49,18 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
                 pairs.add(new Pair(run, counterparts.remove()));
             }
         }
+        return of(new Side("A", a, alone), new Side("B", b, waiting.values().stream().flatMap(Deque::stream).toList()), pairs);
+    }
+
+    /** Compares two runs that a person has chosen, whatever their scenarios and seeds. */
+    public static Comparison of(Pair chosen) {
+        return of(new Side("A", new RecordedRuns(List.of(chosen.a()), List.of(), 0), List.of()),
+                new Side("B", new RecordedRuns(List.of(chosen.b()), List.of(), 0), List.of()), List.of(chosen));
+    }
+
+    private static Comparison of(Side a, Side b, List<Pair> pairs) {
         List<Pair> alike = pairs.stream().filter(pair -> pair.unlike().isEmpty() && pair.isDecided()).toList();
-        return new Comparison(new Side("A", a, alone), new Side("B", b, waiting.values().stream().flatMap(Deque::stream).toList()), pairs,
-                FindingMatcher.findings(a, b),
+        return new Comparison(a, b, pairs, FindingMatcher.findings(a.recorded(), b.recorded()),
                 Arrays.stream(Quantity.values()).map(quantity -> Difference.of(quantity, alike)).toList());
     }
 

@@ -20,20 +20,14 @@ public final class ComparisonPage {
     private static final int SHOWN_MAX = 500;
 
     private final Comparison comparison;
-    private final Markup page;
+    private final Markup page = new Markup();
 
-    private ComparisonPage(Comparison comparison, Markup page) {
+    private ComparisonPage(Comparison comparison) {
         this.comparison = comparison;
-        this.page = page;
     }
 
     public static String html(Comparison comparison) {
-        return new ComparisonPage(comparison, new Markup()).write();
-    }
-
-    /** The section about violations alone, for another page. */
-    public static void violations(Markup page, Comparison comparison) {
-        new ComparisonPage(comparison, page).violations();
+        return new ComparisonPage(comparison).write();
     }
 
     private String write() {
@@ -119,7 +113,8 @@ public final class ComparisonPage {
     }
 
     private void pair(Pair pair) {
-        page.open("li", "class", pair.changed() ? "changed" : "unchanged").text(pair.a().seed());
+        page.open("li", "class", pair.changed() ? "changed" : "unchanged")
+                .text(pair.a().seed() + (pair.a().seed().equals(pair.b().seed()) ? "" : " and " + pair.b().seed()));
         for (RecordedRun run : List.of(pair.a(), pair.b())) {
             Verdict verdict = run.judgement().verdict();
             page.leaf("b", VerdictMark.glyph(verdict), "class", VerdictMark.css(verdict), "title", verdict);

@@ -3,6 +3,9 @@ package io.minos.reports.serve;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.reports.Reports;
+import io.minos.reports.compare.Comparison;
+import io.minos.reports.compare.ComparisonPage;
+import io.minos.reports.compare.Pair;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.serve.page.Filter;
 import io.minos.reports.serve.page.Frame;
@@ -12,7 +15,6 @@ import io.minos.reports.serve.page.ProblemPage;
 import io.minos.reports.serve.page.RunPage;
 import io.minos.reports.serve.page.RunsPage;
 import io.minos.reports.serve.page.TrendsPage;
-import io.minos.reports.serve.page.TwoRunsPage;
 import io.minos.reports.serve.shelf.JudgedRun;
 import io.minos.reports.serve.shelf.Shelf;
 import io.minos.reports.serve.shelf.Shelved;
@@ -23,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,13 +86,16 @@ final class Site {
         if (paths.size() != 2) {
             return problem(BAD_REQUEST, "Two runs can be compared, and " + (paths.isEmpty() ? "none was" : paths.size() == 1 ? "one was" : paths.size() + " were") + " chosen: tick two in the list.");
         }
-        return page(new TwoRunsPage(whole(paths.get(0)), whole(paths.get(1))).html());
+        List<RecordedRun> runs = paths.stream().map(this::judged).sorted(Comparator.comparing(JudgedRun::began))
+                .map(run -> new RecordedRun(Path.of(run.path()),
+                        JudgementFile.read(root.resolve(run.path()).resolve(Reports.RESULT)))).toList();
+        return page(ComparisonPage.html(Comparison.of(new Pair(runs.get(0), runs.get(1)))));
     }
 
-    private TwoRunsPage.One whole(String path) {
+    private JudgedRun judged(String path) {
         Path directory = place(path).orElseThrow(() -> new HarnessFailure("There is no run " + path + "."));
         if (shelf.run(directory).orElse(null) instanceof JudgedRun run) {
-            return new TwoRunsPage.One(run, new RecordedRun(directory, JudgementFile.read(directory.resolve(Reports.RESULT))));
+            return run;
         }
         throw new HarnessFailure(path + " has no readable result, so it cannot be compared.");
     }

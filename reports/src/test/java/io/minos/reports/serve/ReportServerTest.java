@@ -86,10 +86,10 @@ class ReportServerTest {
     }
 
     @Test
-    void two_runs_stand_side_by_side_the_older_one_first() throws IOException {
+    void two_runs_get_the_page_of_a_comparison_with_the_older_one_as_a() throws IOException {
         String page = get("/compare?run=new&run=old");
 
-        assertThat(page).startsWith("HTTP/1.1 200").contains("New in B", SomeRuns.WATCH).containsSubsequence("seed 1 on etcd", "seed 2 on etcd");
+        assertThat(page).startsWith("HTTP/1.1 200").contains("Minos comparison", "New in B", SomeRuns.WATCH, "1 and 2");
         assertThat(get("/compare?run=new")).startsWith("HTTP/1.1 400").contains("one was chosen: tick two");
     }
 

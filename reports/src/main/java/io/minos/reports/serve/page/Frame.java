@@ -1,7 +1,6 @@
 package io.minos.reports.serve.page;
 
 import io.minos.reports.PageHead;
-import io.minos.reports.compare.ComparisonPage;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Patterns;
 import java.util.Locale;
@@ -12,7 +11,7 @@ public final class Frame {
     /** No page needs more than its own style and our script. */
     public static final String POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'";
 
-    private static final String STYLE = PageHead.styleSheet(ComparisonPage.class, "compare.css") + PageHead.styleSheet(Frame.class, "serve.css");
+    private static final String STYLE = PageHead.styleSheet(Frame.class, "serve.css");
 
     /** Where the reader is. */
     enum Place { RUNS, TRENDS, ELSEWHERE }
