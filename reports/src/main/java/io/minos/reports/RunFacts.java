@@ -54,7 +54,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             Excuse.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT,
             "skipReasons", "targetParameters", "targetSettings", "targetDoubt", "documentedWeaknesses",
-            "repeatRate", "sweeps", "partsLeftOut", "lowered");
+            "classPath", "repeatRate", "sweeps", "partsLeftOut", "lowered");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 

@@ -30,6 +30,8 @@ public record Provenance(Map<String, Object> facts) {
     public static final String FINAL_BUILD = "finalTargetBuild";
     /** Present if the nodes run different programs when the load ends. */
     public static final String MIXED_VERSIONS = "mixedVersions";
+    /** The absolute places of the user's own classes. It is present only if the run had any. */
+    public static final String CLASS_PATH = "classPath";
     /** The SHA-256 of the scenario's content. */
     public static final String SCENARIO_SHA256 = "scenarioSha256";
     /** The duration that the scenario states. It is present only if the load was planned to be shorter. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes the commands that Minos suggests for a run, so that they work as printed. They name the user's classes, since
- * a command never loads code just because a run's files ask for it.
+ * a command that judges loads no code just because a run's files ask for it.
  *
  * @param classPathOption a blank and the quoted option {@code --classpath}; empty if the store needs none
  */

@@ -98,14 +98,18 @@ class JavaStoreTest {
         String report = Files.readString(run.resolve("report.html")).replace("&#39;", "'");
         type(printed(report, "run") + " --out " + work.resolve("again"), 1);
         type(printed(report, "recheck"), 1);
-        // A failed JUnit test prints this command.
-        String shrink = NextCommands.of(JudgementFile.read(run.resolve("result.json")).run()).line("shrink", run);
+        // A failed JUnit test prints this command. The run remembers its class path, so the option is not needed.
+        String shrink = NextCommands.of(JudgementFile.read(run.resolve("result.json")).run()).line("shrink", run)
+                .replace(" --classpath '" + classes + "'", "");
+        assertThat(shrink).doesNotContain("--classpath");
         String shrunk = "";
         // A busy machine needs longer to repeat the run.
         for (int seconds = 8; seconds <= 72 && !shrunk.contains(" regression "); seconds *= 3) {
             shrunk = type(shrink + " --time-limit " + seconds + "s --out " + work.resolve("in" + seconds), 1, 2);
         }
         type(printed(shrunk, "regression").replace("ci/regressions", work.resolve("ci").toString()), 0);
+        type(printed(shrunk, "regression").replace("ci/regressions", work.resolve("bare").toString())
+                .replace(" --classpath '" + classes + "'", ""), 0);
         if (shrunk.contains("To continue")) {
             type(printed(shrunk, "shrink").replaceFirst("\\d+s$", "1s --out ") + work.resolve("further"), 1, 2);
         }

@@ -3,7 +3,7 @@ package io.minos.junit.harness;
 import io.minos.format.output.Artifacts;
 import io.minos.format.output.Secrets;
 import io.minos.junit.MinosException;
-import io.minos.scenarios.launch.ClassPath;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

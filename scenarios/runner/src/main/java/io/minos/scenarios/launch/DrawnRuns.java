@@ -51,6 +51,7 @@ import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.scenario.compose.ComposeProgram;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.scenario.section.ConfiguredFile;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;

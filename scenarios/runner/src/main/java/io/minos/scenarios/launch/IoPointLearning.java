@@ -22,6 +22,7 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.scenario.plan.Offer;
 import io.minos.scenarios.scenario.plan.Plan;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;

@@ -20,6 +20,7 @@ import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.scenario.plan.Plan;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;

@@ -20,6 +20,7 @@ import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.plan.BuildSettings;
 import io.minos.scenarios.scenario.plan.LeftOut;
 import io.minos.scenarios.scenario.plan.Plan;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.scenario.shape.RunShapes;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public final class RunEvent {
                 .put(Provenance.SCENARIO_SHA256,
                         Sha256.ofText(ScenarioContent.of(options.written(), scenario.with(plan.asked().workloads()))))
                 .put("command", options.command());
+        ClassPath.absolute(scenario).forEach(place -> facts.withArray(Provenance.CLASS_PATH).add(place));
         system.facts().forEach(facts::put);
         system.nodes().forEach(facts.putArray("nodes")::add);
         facts.put("version", Version.MINOS);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.minos.scenarios.launch.console.FailureLog;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.net.URL;

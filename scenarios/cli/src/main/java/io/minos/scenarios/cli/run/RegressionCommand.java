@@ -43,6 +43,11 @@ public final class RegressionCommand extends StoreCommand {
     private @Nullable Integer repeat;
 
     @Override
+    protected Optional<Path> storedRun() {
+        return Optional.of(new RegressionFile(shrunk, Path.of("")).failingRun());
+    }
+
+    @Override
     protected int perform() {
         if (repeat != null && (repeat < 1 || repeat > ScenarioFile.REPEAT_MAX)) {
             throw new ScenarioException("--repeat must be 1 to " + ScenarioFile.REPEAT_MAX + ", not " + repeat);

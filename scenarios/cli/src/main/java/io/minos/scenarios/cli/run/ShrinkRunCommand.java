@@ -115,6 +115,11 @@ public final class ShrinkRunCommand extends StoreCommand {
     private VerboseOption verbose;
 
     @Override
+    protected Optional<Path> storedRun() throws IOException {
+        return Optional.of(stateOfSweep().orElse(run));
+    }
+
+    @Override
     protected int perform() throws Exception {
         run = stateOfSweep().orElse(run);
         Judgement judgement = Shrinking.judgement(run);

@@ -7,6 +7,7 @@ import io.minos.reports.FileProblem;
 import io.minos.scenarios.campaign.CampaignDirectory;
 import io.minos.scenarios.process.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.plugin.ClassPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Where the details of a failure go that a person does not want on the terminal. */
 public final class FailureLog {
-    /** The name of the class loader of users' stores and workloads, by which a stack trace shows their code. */
-    public static final String USER_LOADER = "classpath";
 
     /** A failure of Minos whose details were written into the run's directory, if that was possible. */
     public static final class Logged extends IllegalStateException {
@@ -55,7 +54,7 @@ public final class FailureLog {
                 break;
             }
             Optional<StackTraceElement> entry = Stream.of(cause.getStackTrace())
-                    .filter(frame -> USER_LOADER.equals(frame.getClassLoaderName())).reduce((inner, outer) -> outer);
+                    .filter(frame -> ClassPath.LOADER_NAME.equals(frame.getClassLoaderName())).reduce((inner, outer) -> outer);
             if (entry.isPresent()) {
                 return Optional.of(entry.get().getClassName() + "." + entry.get().getMethodName()
                         + " threw " + cause.toString().lines().findFirst().orElse(""));

@@ -1,6 +1,5 @@
-package io.minos.scenarios.launch;
+package io.minos.scenarios.scenario.plugin;
 
-import io.minos.scenarios.launch.console.FailureLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,7 +27,7 @@ final class UserClassLoader extends URLClassLoader {
     private final boolean sharesProtobuf;
 
     UserClassLoader(URL[] places, ClassLoader minos) {
-        super(FailureLog.USER_LOADER, places, getPlatformClassLoader());
+        super(ClassPath.LOADER_NAME, places, getPlatformClassLoader());
         this.minos = minos;
         sharesProtobuf = isSameOnBothSides("com/google/protobuf/RuntimeVersion.class");
     }

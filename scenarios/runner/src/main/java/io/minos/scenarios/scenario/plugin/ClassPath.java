@@ -1,5 +1,6 @@
-package io.minos.scenarios.launch;
+package io.minos.scenarios.scenario.plugin;
 
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.Stores;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * user's stay apart: this thread prefers Minos's, and the user's classes prefer their own.
  */
 public final class ClassPath implements AutoCloseable {
+    /** The name by which a frame of a stack trace shows that it is the user's. */
+    public static final String LOADER_NAME = "classpath";
+
     private final ClassLoader before = Thread.currentThread().getContextClassLoader();
     private final ContextLoader added;
 
@@ -48,6 +53,22 @@ public final class ClassPath implements AutoCloseable {
         }
         return !hasUsersClasses(scenario.get()) ? null
                 : ClassPaths.of(context).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Returns the places of {@link #option} as absolute paths, which mean the same in any working directory. */
+    public static List<String> absolute(Scenario scenario) {
+        return Stream.ofNullable(option(() -> scenario)).flatMap(places -> Stream.of(places.split(File.pathSeparator)))
+                .filter(place -> !place.isEmpty()).map(place -> Path.of(place).toAbsolutePath().toString()).toList();
+    }
+
+    /**
+     * Returns what {@code --classpath} must say for a stored run. Places that are not on this machine are left out, as
+     * Java leaves them out.
+     */
+    public static String storedIn(Map<String, Object> run) {
+        List<?> places = run.get(Provenance.CLASS_PATH) instanceof List<?> stored ? stored : List.of();
+        return places.stream().map(String::valueOf).filter(place -> new File(place.replaceFirst("/\\*$", "")).canRead())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static boolean hasUsersClasses(Scenario scenario) {
