@@ -60,7 +60,7 @@ final class TestQueue {
     /** Takes the directory of the checkout, a selection, and options. The checkout has no directory target/tests. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(
-                new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+                new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
         var queue = new TestQueue(Path.of(arguments[0]), Selection.valueOf(arguments[1].toUpperCase(Locale.ROOT)),
                 List.of(arguments).subList(2, arguments.length));
         System.exit(queue.run(System.out).code);
