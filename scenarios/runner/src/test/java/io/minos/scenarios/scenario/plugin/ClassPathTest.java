@@ -1,4 +1,4 @@
-package io.minos.scenarios.launch;
+package io.minos.scenarios.scenario.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import io.minos.scenarios.launch.RunEnvironment;
+import io.minos.scenarios.launch.RunRequest;
 import io.minos.scenarios.launch.console.FailureLog;
-import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.net.URL;
