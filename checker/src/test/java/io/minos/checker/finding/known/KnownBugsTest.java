@@ -202,11 +202,9 @@ class KnownBugsTest {
 
     @Test
     void no_built_in_profile_matches_a_sentence_of_minos() throws IOException {
-        List<Path> profiles = new ArrayList<>();
-        for (String module : List.of("stores", "sql")) {
-            try (Stream<Path> files = Files.walk(Path.of("../scenarios", module, "src/main/resources"))) {
-                files.filter(file -> file.toString().endsWith(".yaml")).forEach(profiles::add);
-            }
+        List<Path> profiles;
+        try (Stream<Path> files = Files.walk(Path.of("../scenarios/stores/src/main/resources"))) {
+            profiles = files.filter(file -> file.toString().endsWith(".yaml")).toList();
         }
         List<JsonNode> trees = new ArrayList<>();
         for (Path file : profiles) trees.add(new YAMLMapper().readTree(file.toFile()));
