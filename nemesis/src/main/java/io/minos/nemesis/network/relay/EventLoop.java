@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventLoop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
-    private static final long CALL_SECONDS_MAX = 10;
+    /** Toxiproxy gives a request as long. A busy machine can hold up the loop for seconds. */
+    private static final long CALL_SECONDS_MAX = 25;
     private static final int READ_BYTES = 64 * 1024;
     /** After so many, the sockets, tasks and timers have their turn. */
     private static final int PIPES_AT_A_TIME = 4096;
@@ -69,7 +70,7 @@ public final class EventLoop implements AutoCloseable {
     /**
      * Runs on the loop and waits for the answer.
      *
-     * @throws IOException the task threw it, or the loop did not get to it within 10 s
+     * @throws IOException the task threw it, or the loop did not get to it within 25 s
      */
     public <T> T call(Callable<T> task) throws IOException {
         CompletableFuture<T> answer = new CompletableFuture<>();

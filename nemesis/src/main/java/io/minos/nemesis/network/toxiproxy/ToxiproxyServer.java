@@ -105,7 +105,12 @@ public final class ToxiproxyServer implements AutoCloseable {
             }
             String body = Content.Source.asString(request, StandardCharsets.UTF_8);
             String path = Request.getPathInContext(request);
-            return loop.call(() -> api.answer(request.getMethod(), path, body));
+            try {
+                return loop.call(() -> api.answer(request.getMethod(), path, body));
+            } catch (IOException e) {
+                // The client reads every error as JSON, and would hide this one behind a complaint about Jetty's page.
+                return Answer.of(new ApiException(String.valueOf(e.getMessage()), 503));
+            }
         }
     }
 }
