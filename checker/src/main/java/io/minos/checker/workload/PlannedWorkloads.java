@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 
 /** Writes and reads what the first event of a history says about the run's workloads. */
 public final class PlannedWorkloads {
-    private static final String BUILT_IN =
-            "io\\.minos\\.(checker\\.(rule|measure)|scenarios\\.scenario\\.(etcd|workload))\\..*";
+    private static final String BUILT_IN = "io\\.minos\\.(checker\\.(rule|measure)|scenarios\\.scenario)\\..*";
     /** The field that maps the key prefix of each workload to the workload's kind. */
     public static final String PREFIXES = "workloadPrefixes";
     /** The field that has, by kind, the model of each workload's keys and the names of its checks. */
