@@ -81,8 +81,8 @@ final class ModuleRun {
      */
     private List<String> scheduling() {
         if (!Files.exists(Path.of(AUTOGROUP))) return lane.isIdle() ? List.of("nice", "-n", "19") : List.of();
-        return !lane.isIdle() ? List.of("setsid")
-                : List.of("setsid", "sh", "-c", "echo 19 >" + AUTOGROUP + "; exec nice -n 19 \"$@\"", "sh");
+        if (!lane.isIdle()) return lane.hasClusters() ? List.of("setsid") : List.of();
+        return List.of("setsid", "sh", "-c", "echo 19 >" + AUTOGROUP + "; exec nice -n 19 \"$@\"", "sh");
     }
 
     void reportTo(Summary summary) throws IOException {

@@ -21,11 +21,12 @@ final class TestQueue {
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern TEST_CLASS = Pattern.compile("[^$]*(Test|ExamplesRun)\\.class");
     /**
-     * These run first, with no other beside them. One overloads a node on purpose and expects it to answer in time.
-     * The other types the tutorial's commands, whose time limits are meant for a machine that does nothing else.
+     * These run first, one at a time, with only the idle lanes beside them. The first overloads a node on purpose and
+     * expects it to answer in time. The second types the tutorial's commands, whose time limits are meant for a machine
+     * that does nothing else. The third runs a Kubernetes cluster, which needs most of two processors.
      */
-    private static final Set<String> ALONE =
-            Set.of("io.minos.node.load.FairnessTest", "io.minos.scenarios.manual.TutorialTest");
+    private static final Set<String> ALONE = Set.of("io.minos.node.load.FairnessTest",
+            "io.minos.scenarios.manual.TutorialTest", "io.minos.scenarios.scenario.compose.KubernetesJobsTest");
     private static final String NAMES_OPTION = "-Dtest=";
     private static final long POLL_MILLIS = 200;
 
@@ -70,12 +71,15 @@ final class TestQueue {
         // Most tests wait for nodes and faults, so two JVMs share a processor. The deep ones mostly compute.
         int slots = Runtime.getRuntime().availableProcessors() * (selection == Selection.DEEP ? 1 : 2);
         var summary = new Summary(home, out);
-        drain(moduleRuns(ALONE::contains), 1, summary);
-        drain(moduleRuns(name -> !ALONE.contains(name)), slots, summary);
+        List<ModuleRun> others = moduleRuns(name -> !ALONE.contains(name));
+        drain(moduleRuns(ALONE::contains), 1, others.stream().filter(ModuleRun::isIdle).toList(), summary);
+        drain(others, slots, List.of(), summary);
         return summary.conclude(strict);
     }
 
-    private void drain(List<ModuleRun> open, int slots, Summary summary) throws IOException, InterruptedException {
+    /** @param early runs that may begin meanwhile, and that a later call drains */
+    private void drain(List<ModuleRun> open, int slots, List<ModuleRun> early, Summary summary)
+            throws IOException, InterruptedException {
         while (!open.isEmpty()) {
             for (ModuleRun ended : open.stream().filter(ModuleRun::hasEnded).toList()) {
                 ended.reportTo(summary);
@@ -83,6 +87,7 @@ final class TestQueue {
             }
             fill(open.stream().filter(run -> !run.isIdle()).toList(), slots);
             fill(open.stream().filter(ModuleRun::isIdle).toList(), open.stream().allMatch(ModuleRun::isIdle) ? slots : 1);
+            fill(early, 1);
             Thread.sleep(POLL_MILLIS);
         }
     }
