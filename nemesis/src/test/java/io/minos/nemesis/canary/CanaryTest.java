@@ -62,16 +62,16 @@ final class CanaryTest {
         IO_POINTS # disk/io-tracer.pl # ENOSPC => 28 # ENOSPC => 0 # does not fail with ENOSPC
         IO_POINTS # disk/io-tracer.pl # $call->{tear}[0]); # $call->{tear}[1]); # leaves 65536 bytes
         IO_POINTS # disk/io-tracer.pl # if ($rule{effect} eq 'freeze') # if (0) # does not stop at its crash point
-        RECORDER # internal/crash/disk-recorder.pl # $path, length => $WHOLE] # $path, length => 0] # loses synced bytes
-        RECORDER # internal/crash/disk-recorder.pl # [1, 64, sub # [1001, 1064, sub # does not see how a file changes
-        RECORDER # internal/crash/disk-recorder.pl # 1024 * (map # 2048 * (map # exactly its page
+        RECORDER # disk/crash/disk-recorder.pl # $path, length => $WHOLE] # $path, length => 0] # loses synced bytes
+        RECORDER # disk/crash/disk-recorder.pl # [1, 64, sub # [1001, 1064, sub # does not see how a file changes
+        RECORDER # disk/crash/disk-recorder.pl # 1024 * (map # 2048 * (map # exactly its page
         READ_ONLY # disk/fail-device.sh # device=$( # exit; device=$( # a read-only disk takes a write
         CLOCK # clock/write-vdso.sh # of="/proc/$pid/mem" # of=/dev/null # does not show the intended time
-        THROTTLE # internal/process/throttle.sh # shift 4 # shift 4; quota=900000 run=9 stop=0 # not slowed down
-        MEMORY # internal/process/limit-memory.sh # bytes=$1; # bytes=1073741824; # takes memory beyond its limit
-        MEMORY # internal/process/lift-memory-limit.sh # s/^oom_kill //p # s/^oom_kill .*/0/p # does not count an OOM
-        STALL # internal/process/stall-thread.sh # inject=all # inject=no-such-call # cannot attach
-        RANDOM_PACKETS # internal/canary/send-packets.sh # dport 9 $2 # dport 9 # 64 of 64 packets
+        THROTTLE # process/fault/throttle.sh # shift 4 # shift 4; quota=900000 run=9 stop=0 # not slowed down
+        MEMORY # process/fault/limit-memory.sh # bytes=$1; # bytes=1073741824; # takes memory beyond its limit
+        MEMORY # process/fault/lift-memory-limit.sh # s/^oom_kill //p # s/^oom_kill .*/0/p # does not count an OOM
+        STALL # process/fault/stall-thread.sh # inject=all # inject=no-such-call # cannot attach
+        RANDOM_PACKETS # canary/send-packets.sh # dport 9 $2 # dport 9 # 64 of 64 packets
         """)
     void it_fails_when_its_mechanism_is_broken(Canary canary, String script, String correct, String broken,
             String symptom) throws Exception {
