@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The batch of one lane of a module, and the JVMs that serve it. */
 final class ModuleRun {
-    private static final String AUTOGROUP = "/proc/self/autogroup";
     private static final double USUAL_SECONDS = 0.3;
     /** A further JVM must load and compile the same classes again, which pays only if this much is left for it. */
     private static final double SHARE_SECONDS_MIN = 15;
@@ -55,12 +54,13 @@ final class ModuleRun {
         return workers() == 0 && share() == 0;
     }
 
-    void startWorker(Path home, List<String> javaOptions, TestNames names) throws IOException {
+    /** @param prefix comes before the command, unless the lane is idle */
+    void startWorker(Path home, List<String> prefix, List<String> javaOptions, TestNames names) throws IOException {
         if (workers.isEmpty()) beganNanos = System.nanoTime();
         waitingAtLastStart = batch.waiting().size();
         Path target = home.resolve(module).resolve("target");
         Path queue = home.resolve(".ci/queue/target/classes");
-        List<String> command = new ArrayList<>(scheduling());
+        List<String> command = new ArrayList<>(lane.isIdle() ? List.of("nice", "-n", "19") : prefix);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + queue.resolve("jvm.args")));
         command.addAll(javaOptions);
@@ -73,16 +73,6 @@ final class ModuleRun {
                 .redirectOutput(Redirect.appendTo(home.resolve("target/test.log").toFile()));
         builder.environment().put("MINOS_KNOSSOS", "off"); // No test may use the Knossos that a developer has installed.
         workers.add(builder.start());
-    }
-
-    /**
-     * Linux divides the processors among sessions first, as sched(7) says of autogroups, and each node has a session.
-     * If all JVMs shared one, the clusters of one test would starve the other tests.
-     */
-    private List<String> scheduling() {
-        if (!Files.exists(Path.of(AUTOGROUP))) return lane.isIdle() ? List.of("nice", "-n", "19") : List.of();
-        if (!lane.isIdle()) return lane.hasClusters() ? List.of("setsid") : List.of();
-        return List.of("setsid", "sh", "-c", "echo 19 >" + AUTOGROUP + "; exec nice -n 19 \"$@\"", "sh");
     }
 
     void reportTo(Summary summary) throws IOException {

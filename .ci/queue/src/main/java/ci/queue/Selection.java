@@ -13,19 +13,15 @@ enum Selection {
     /** Its tests need the package, so none of them is plain. */
     private static final String PACKAGED = "scenarios/junit";
 
-    /**
-     * The tests of a module that this tag expression selects.
-     *
-     * @param hasClusters whether many of them start nodes
-     */
-    record Lane(String tags, boolean isIdle, boolean hasClusters) {}
+    /** The tests of a module that this tag expression selects. */
+    record Lane(String tags, boolean isIdle) {}
 
     List<Lane> lanes(String module) {
         String tags = this == ALL || module.equals(PACKAGED) ? ANY : EXTRA;
         return switch (this) {
-            case PLAIN -> module.equals(PACKAGED) ? List.of() : List.of(new Lane("!" + EXTRA, false, false));
-            case REMAINING, ALL -> List.of(new Lane(tags + " & !" + IDLE, false, true), new Lane(IDLE, true, false));
-            case DEEP -> List.of(new Lane("oracle", false, false));
+            case PLAIN -> module.equals(PACKAGED) ? List.of() : List.of(new Lane("!" + EXTRA, false));
+            case REMAINING, ALL -> List.of(new Lane(tags + " & !" + IDLE, false), new Lane(IDLE, true));
+            case DEEP -> List.of(new Lane("oracle", false));
         };
     }
 

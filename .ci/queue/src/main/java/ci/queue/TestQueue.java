@@ -95,7 +95,17 @@ final class TestQueue {
     private void fill(List<ModuleRun> runs, int slots) throws IOException {
         if (runs.stream().mapToLong(ModuleRun::workers).sum() >= slots) return;
         Optional<ModuleRun> longest = runs.stream().max(Comparator.comparingDouble(ModuleRun::share));
-        if (longest.isPresent() && longest.get().share() > 0) longest.get().startWorker(home, javaOptions, names);
+        if (longest.isPresent() && longest.get().share() > 0) {
+            longest.get().startWorker(home, slots > 1 ? ownSession() : List.of(), javaOptions, names);
+        }
+    }
+
+    /**
+     * Linux divides the processors among sessions first, as sched(7) says of autogroups, and each node has a session.
+     * If all JVMs shared one, the clusters of one test would starve the other tests. Plain tests start few nodes.
+     */
+    private List<String> ownSession() {
+        return selection != Selection.PLAIN && Files.exists(Path.of("/proc/self/autogroup")) ? List.of("setsid") : List.of();
     }
 
     private List<ModuleRun> moduleRuns(Predicate<String> chosen) throws IOException {
