@@ -282,6 +282,19 @@ class OnlyStepsExcuseTest {
     }
 
     @Test
+    void a_comparison_of_a_revision_tells_two_orders_of_indeterminate_writes_apart() {
+        String deletion = "'ops':[['r','t/a',null],['d','t/a',null]],'if':[{'key':'t/a','value':null,'mod':0}]";
+        Script script = new Script("").write("r/x", "a", 2).timeOut("txn", "'ops':[['w','t/c','1'],['w','t/a','2']]")
+                .timeOut("txn", "'ops':[['d','t/a',null]]").timeOut("txn", "'ops':[['w','t/c','3']]")
+                .ok("guarded-txn", deletion, "'succeeded':true", 5)
+                .timeOut("guarded-txn", "'ops':[['w','t/c','4'],['w','t/a','5']],'if':[{'key':'t/c','value':'3','mod':5}]")
+                .ok("range", "'prefix':'t/'", "'count':2,'kvs':[" + kv("t/a", "5", 6, 6, 1, 0) + ","
+                        + kv("t/c", "4", 3, 6, 3, 0) + "]", 6);
+
+        assertThat(check(script.judge(directory), Certification.NAME).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
     void a_lease_is_lost_together_with_its_key() {
         Function<Boolean, Judgement> run = comesBack -> new Script(NOT_DURABLE).ok("lease-grant", "'lease':1,'ttl':600", "")
                 .ok("lease-put", "'lease':1,'key':'l/1','value':'a'", "").fault("kill").sleep(5).ok("lease-keep-alive", "'lease':1", "'ttl':0")

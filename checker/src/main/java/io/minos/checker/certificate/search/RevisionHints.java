@@ -67,6 +67,7 @@ final class RevisionHints {
     private final Map<Change, String> valuesAtRevisions = new HashMap<>();
     private final Map<Value, Integer> writersOfValues = new HashMap<>();
     private final Set<Value> mentionedValues = new HashSet<>();
+    private final Set<Change> comparedChanges = new HashSet<>();
     private final Set<String> deletableKeys = new HashSet<>();
     private final Set<String> keysWithKeptValues = new HashSet<>();
     /** The next four are kept only for the keys that a candidate without a revision may write. */
@@ -121,6 +122,9 @@ final class RevisionHints {
             }
             if (part instanceof Comparison guard && sightings.containsKey(guard.keys().first())) {
                 mentionedValues.add(new Value(guard.keys().first(), guard.operand().value()));
+                if (guard.field() == EntryField.MOD || guard.field() == EntryField.CREATE) {
+                    comparedChanges.add(new Change(guard.keys().first(), guard.operand().mod()));
+                }
             }
             if (candidate.isDue && operation.refusal() == null) read(candidate, revision, part, written);
             if (Footprint.changes(part) && part.keys() != null) written.add(part.keys());
@@ -335,6 +339,11 @@ final class RevisionHints {
     /** Returns whether a response shows this value, or a request compares with it. */
     boolean isMentioned(String key, String value) {
         return mentionedValues.contains(new Value(key, value));
+    }
+
+    /** Returns whether a request compares a key with a revision, so that it matters whether the key changed at it. */
+    boolean isCompared(String key, long revision) {
+        return comparedChanges.contains(new Change(key, revision));
     }
 
     /** Returns the first revision at which a response shows a key, from this one on. */

@@ -227,8 +227,8 @@ final class SearchState {
         RecordedOperation operation = candidate.operation;
         boolean isShown = candidate.isDue || hints.keyChangedAt(store.revision()) != null
                 || (operation != null && operation.family() == OperationFamily.API);
-        return !isShown && cell instanceof Cell.OfKey key ? -hints.nextSightingAt(key.key(), store.revision())
-                : store.revision();
+        return !isShown && cell instanceof Cell.OfKey key && !hints.isCompared(key.key(), store.revision())
+                ? -hints.nextSightingAt(key.key(), store.revision()) : store.revision();
     }
 
     private void setHashPart(Object name, long part) {
