@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
@@ -53,6 +54,16 @@ final class CorpusEntry {
             Files.writeString(scenario, Files.readString(scenario)
                     .replace("/tmp/minos-corpus/" + directory.getFileName() + "/entry", directory.toString()));
         }
+    }
+
+    /**
+     * A recovery needs the ports of its run again, which another test may hold. The store's files do not name them,
+     * so they are replaced by those below 12,616, which {@code Ports} gives to nobody who does not ask for them.
+     */
+    void reservePorts(String run) throws IOException {
+        Path ports = path(run).resolve("nodes/ports.txt");
+        Files.write(ports, IntStream.range(0, Files.readAllLines(ports).size()).mapToObj(i -> "" + (12_615 - i))
+                .toList());
     }
 
     List<String> lines() {

@@ -80,6 +80,7 @@ class CorpusTest {
         CorpusEntry entry = withPython("sweep");
         entry.pointScenariosHere();
         String state = "out/states/" + entry.json("out/sweep.json").at("/findings/0/states/0").asText();
+        entry.reservePorts(state);
 
         entry.noteExit("recover " + state + " --for 0s --out recovered");
         entry.noteExit("accept out --baseline accepted.yaml --reason pinned");

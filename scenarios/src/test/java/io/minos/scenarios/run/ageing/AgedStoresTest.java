@@ -184,8 +184,10 @@ class AgedStoresTest {
     }
 
     @Test
-    void an_exit_on_a_size_that_the_store_has_not_declared_is_no_finding() throws IOException {
-        store("unsynced-delete", true, ""); // Its records must fit into a page.
+    void a_slow_exit_on_a_size_that_the_store_has_not_declared_is_no_finding() throws IOException {
+        // The store's records must fit into a page. The script reports its exit two seconds late.
+        store("unsynced-delete", true, "python3 " + EXAMPLE.resolve("store.py")
+                + " \"$@\" unsynced-delete true || { sleep 2; exit 1; }");
 
         assertThat(run("run", "aged: true\n").verdict()).as(printed).isEqualTo(Verdict.VALID);
 

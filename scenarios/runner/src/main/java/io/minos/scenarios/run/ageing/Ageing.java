@@ -176,12 +176,17 @@ public final class Ageing {
         List<Integer> sizes = OldKeyWriter.sizes(declared).stream().filter(size -> size < refused).toList();
         for (int i = 0; i < sizes.size(); i++) {
             if (declared > 0 ? writer.takes(i, sizes.get(i)) : writer.returnsIntact(sizes.get(i))) return sizes.get(i);
-            if (declared == 0 && start.isPresent()
-                    && Deadline.await(EXITS_WITHIN, () -> system.nodes().stream().anyMatch(system::isCrashed))) {
+            if (declared == 0 && start.isPresent() && hasNodeExited(writer)) {
                 throw start.get().refuseValues(sizes.get(i));
             }
         }
         return 0;
+    }
+
+    /** A node may take seconds to exit after it has dropped a request, so only its answer shows that it lives. */
+    private boolean hasNodeExited(OldKeyWriter writer) throws InterruptedException {
+        writer.awaitService(RecoveryCheck.BOUND);
+        return Deadline.await(EXITS_WITHIN, () -> system.nodes().stream().anyMatch(system::isCrashed));
     }
 
     private boolean survives(FaultKind kind) {
