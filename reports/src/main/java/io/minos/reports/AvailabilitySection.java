@@ -1,117 +1,114 @@
 package io.minos.reports;
 
+import io.minos.checker.measure.service.AvailabilityCheck;
+import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.Recovery;
 import io.minos.checker.verdict.Judgement.Window;
 import io.minos.checker.verdict.Measure;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Table;
 import io.minos.reports.plot.Bar;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
+import io.minos.reports.text.ServiceTable;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How long the service was away, and after which fault. */
+/** Shows the outages of a run, and the faults that they followed. */
 record AvailabilitySection(Markup page, Judgement judgement) {
+    private static final String NONE = "–";
+
     void write() {
         distributions();
-        List<Window> windows = judgement.availability().windows();
-        List<Window> ofWrites = judgement.availability().writeOutages();
-        if (windows.isEmpty() && ofWrites.isEmpty()) {
-            page.leaf("p", "No outage of a second or more was found.", "class", "none");
+        Availability availability = judgement.availability();
+        if (availability.windows().isEmpty() && availability.writeOutages().isEmpty()) {
+            page.note("No outage of a second or more was found.");
         }
-        if (!windows.isEmpty()) {
-            page.leaf("h3", "Outages");
-            windows(windows);
+        windows("Outages", availability.windows());
+        windows("Outages of writes", availability.writeOutages());
+        List<Recovery> recoveries = availability.recoveries();
+        if (!recoveries.isEmpty()) {
+            page.leaf("h3", "Recovery").foldIf(recoveries.size() > FaultGroups.EACH_MAX,
+                    "After each of " + Units.count(recoveries.size(), "fault"), () -> recoveries(recoveries));
         }
-        if (!ofWrites.isEmpty()) {
-            page.leaf("h3", "Outages of writes");
-            windows(ofWrites);
-        }
-        if (!judgement.availability().recoveries().isEmpty()) {
-            page.leaf("h3", "Recovery");
-            boolean many = judgement.availability().recoveries().size() > FaultGroups.EACH_MAX;
-            if (many) {
-                page.open("details").leaf("summary", "After each of " + Units.count(judgement.availability().recoveries().size(), "fault"));
-            }
-            recoveries(judgement.availability().recoveries());
-            if (many) {
-                page.close();
-            }
-        }
+    }
+
+    /** Shows what the clients of an experiment felt before, during and after its faults. */
+    void service() {
+        ServiceTable.of(judgement).ifPresent(service -> page.section(ServiceTable.TITLE, () -> {
+            Table table = page.table("service", "", service.headings().stream().map(">"::concat));
+            service.rows().forEach((name, cells) -> table.row(name, cells.stream()));
+            service.unrecovered().ifPresent(sentence -> page.styled("flaw", Markup.strong(sentence)));
+        }));
     }
 
     void distributions() {
-        page.open("div", "class", "scroll").open("table", "class", "narrow");
-        TableHead.write(page, AvailabilityRow.COLUMNS.toArray(String[]::new));
-        page.open("tbody");
-        for (AvailabilityRow row : AvailabilityRow.of(judgement)) {
-            page.open("tr").leaf("td", row.measure());
-            row.figures().forEach(figure -> page.leaf("td", figure, "class", "number"));
-            page.close();
+        Map<?, ?> limits = judgement.run().get(AvailabilityCheck.LIMITS) instanceof Map<?, ?> given ? given : Map.of();
+        Map<Measure, Distribution> distributions = judgement.availability().distributions();
+        Table table = page.table("narrow", "Measure", ">Seen", ">Median", ">p90", ">Longest", ">Limit");
+        for (Measure measure : Measure.values()) {
+            Distribution seen = distributions.get(measure);
+            table.row(name(measure), seen == null ? Stream.of("0", NONE, NONE, NONE)
+                    : Stream.of(Units.count(seen.count()), Units.millis(seen.medianMillis()),
+                            Units.millis(seen.p90Millis()), Units.millis(seen.maxMillis())),
+                    limits.get(measure.text()) instanceof Number millis ? Units.millis(millis.longValue()) : NONE);
         }
-        page.close().close().close();
-        page.leaf("p", "The first row counts the outages of a second or more, and each other row the longest outage of each fault."
-                + " Median and p90 are by nearest rank. A dash means not observed, which is not zero.", "class", "muted");
+        page.note("The first row counts the outages of a second or more, and each other row the longest outage of each"
+                + " fault. Median and p90 are by nearest rank. A dash means not observed, which is not zero.");
     }
 
-    private void windows(List<Window> windows) {
-        long most = windows.stream().mapToLong(w -> w.toNanos() - w.fromNanos()).max().orElse(1);
-        page.open("div", "class", "scroll").open("table", "class", "narrow");
-        TableHead.write(page, ">From", ">To", ">Length", "", "Faults in force");
-        page.open("tbody");
+    private static String name(Measure measure) {
+        return switch (measure) {
+            case WITHOUT_SUCCESS -> "Outage of all requests";
+            case NEW_LEADER -> "Time without a leader";
+            case WRITES_AGAIN -> "Outage of writes";
+            case ELSEWHERE -> "Outage of the other nodes";
+            case EVERYWHERE_AFTER_HEAL -> "Outage of a node after the heal";
+        };
+    }
+
+    private void windows(String title, List<Window> windows) {
+        if (windows.isEmpty()) return;
+        long most = windows.stream().mapToLong(window -> window.toNanos() - window.fromNanos()).max().orElseThrow();
+        Table table = page.leaf("h3", title).table("narrow", ">From", ">To", ">Length", "", "Faults in force");
         for (Window window : windows) {
             long nanos = window.toNanos() - window.fromNanos();
-            page.open("tr").leaf("td", Units.moment(window.fromNanos()), "class", "number").leaf("td", Units.moment(window.toNanos()), "class", "number");
-            page.leaf("td", Units.duration(nanos), "class", "number").open("td");
-            Bar.draw(page, nanos, most);
-            page.close().leaf("td", inForce(window)).close();
+            table.row(Units.moment(window.fromNanos()), Units.moment(window.toNanos()), Units.duration(nanos),
+                    Bar.of(nanos, most), faults("none", fault -> !fault.neverInjected()
+                            && fault.effectNanos() < window.toNanos()
+                            && (fault.healedNanos() == null || fault.healedNanos() > window.fromNanos())));
         }
-        page.close().close().close();
     }
 
-    private String inForce(Window window) {
-        String names = IntStream.range(0, judgement.faults().size()).filter(i -> {
-            FaultRecord fault = judgement.faults().get(i);
-            return !fault.neverInjected() && fault.effectNanos() < window.toNanos() && (fault.healedNanos() == null || fault.healedNanos() > window.fromNanos());
-        }).mapToObj(i -> (i + 1) + " " + judgement.faults().get(i).kind()).collect(Collectors.joining(", "));
-        return names.isEmpty() ? "none" : names;
+    /** Returns the numbers and kinds of these faults. */
+    private String faults(String otherwise, Predicate<FaultRecord> wanted) {
+        List<FaultRecord> all = judgement.faults();
+        return IntStream.range(0, all.size()).filter(i -> wanted.test(all.get(i)))
+                .mapToObj(i -> (i + 1) + " " + all.get(i).kind()).reduce((some, next) -> some + ", " + next)
+                .orElse(otherwise);
     }
 
     private void recoveries(List<Recovery> recoveries) {
-        long most = recoveries.stream().flatMap(r -> Stream.of(r.newLeaderMillis(), r.writesMillis(), r.firstSuccessMillis(), r.afterHealMillis()))
-                .filter(Objects::nonNull).mapToLong(Long::longValue).max().orElse(1);
-        page.open("div", "class", "scroll").open("table");
-        page.open("thead").open("tr").leaf("th", "Fault");
-        for (Measure measure : List.of(Measure.NEW_LEADER, Measure.WRITES_AGAIN, Measure.ELSEWHERE, Measure.EVERYWHERE_AFTER_HEAL)) {
-            page.leaf("th", AvailabilityRow.name(measure), "colspan", 2);
-        }
-        page.close().close().open("tbody");
+        long most = recoveries.stream().flatMap(AvailabilitySection::figures).filter(Objects::nonNull)
+                .max(Long::compare).orElse(1L);
+        Table table = page.table("", "Fault", Stream.of(Measure.NEW_LEADER, Measure.WRITES_AGAIN, Measure.ELSEWHERE,
+                Measure.EVERYWHERE_AFTER_HEAL).map(AvailabilitySection::name));
         for (Recovery recovery : recoveries) {
-            page.open("tr").leaf("td", faultName(recovery.fault()));
-            figureAndBar(recovery.newLeaderMillis(), most);
-            figureAndBar(recovery.writesMillis(), most);
-            figureAndBar(recovery.firstSuccessMillis(), most);
-            figureAndBar(recovery.afterHealMillis(), most);
-            page.close();
+            table.row(faults(recovery.fault(), fault -> fault.id().equals(recovery.fault())), figures(recovery)
+                    .map(millis -> millis == null ? NONE
+                            : new Markup().text(Bar.of(millis, most), " " + Units.millis(millis))));
         }
-        page.close().close().close();
     }
 
-    private String faultName(String id) {
-        return IntStream.range(0, judgement.faults().size()).filter(i -> judgement.faults().get(i).id().equals(id))
-                .mapToObj(i -> (i + 1) + " " + judgement.faults().get(i).kind()).findFirst().orElse(id);
-    }
-
-    private void figureAndBar(@Nullable Long millis, long most) {
-        page.leaf("td", millis == null ? "–" : Units.millis(millis), "class", "number").open("td");
-        if (millis != null) {
-            Bar.draw(page, millis, most);
-        }
-        page.close();
+    private static Stream<@Nullable Long> figures(Recovery recovery) {
+        return Stream.of(recovery.newLeaderMillis(), recovery.writesMillis(), recovery.firstSuccessMillis(),
+                recovery.afterHealMillis());
     }
 }

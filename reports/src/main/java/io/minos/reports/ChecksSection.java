@@ -8,7 +8,8 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.VerdictMark;
 import io.minos.reports.plot.Units;
 import java.util.Comparator;
 import java.util.List;
@@ -24,27 +25,22 @@ record ChecksSection(Markup page, Judgement judgement) {
         judgement.checks().stream().sorted(Comparator.comparing(CheckResult::verdict).reversed()).forEach(this::check);
         judgement.skipped().forEach(this::skipped);
         if (judgement.checks().isEmpty()) {
-            page.leaf("p", "No check ran.", "class", "none");
+            page.note("No check ran.");
         }
     }
 
     private void skipped(SkippedCheck check) {
         page.open("details", "class", "check held").open("summary").leaf("span", "– skipped", "class", "badge skipped");
         page.leaf("strong", check.check()).leaf("span", check.reason(), "class", "reason").close();
-        page.leaf("p", "A skipped check neither passes nor fails, and a gate does not count it.").close();
+        page.paragraph("A skipped check neither passes nor fails, and a gate does not count it.").close();
     }
 
     private void messages(String introduction, @Nullable Object fact) {
-        if (fact instanceof List<?> messages) {
-            page.leaf("p", introduction).open("ul");
-            messages.forEach(message -> page.leaf("li", String.valueOf(message)));
-            page.close();
-        }
+        if (fact instanceof List<?> messages) page.paragraph(introduction).list("", messages);
     }
 
     private void check(CheckResult check) {
-        page.open("details", "class", check.verdict() == Verdict.VALID ? "check held" : "check").open("summary");
-        VerdictMark.badge(page, check.verdict());
+        page.open("details", "class", check.verdict() == Verdict.VALID ? "check held" : "check").open("summary").text(VerdictMark.badge(check.verdict()));
         page.leaf("strong", check.check()).open("span", "class", "reason");
         if (check.verdict() == Verdict.VALID) {
             CheckResult.Basis basis = check.basis().orElseThrow();
@@ -52,11 +48,10 @@ record ChecksSection(Markup page, Judgement judgement) {
         }
         String losses = check.lostWriteCount() == 0 ? "" : " (" + Units.count(check.lostWriteCount(), "lost write") + ")";
         page.text(check.reason() + losses).close().close();
-        page.leaf("p", check.promise());
+        page.paragraph(check.promise());
         if (check.lostWriteCount() > 0) {
-            page.leaf("p", "The guarantee holds if faults undid these writes:").open("ul", "class", "lost-writes");
-            Caveats.lostWrites(check, Integer.MAX_VALUE).forEach(write -> page.leaf("li", write));
-            page.close();
+            page.paragraph("The guarantee holds if faults undid these writes:")
+                    .list("lost-writes", Caveats.lostWrites(check, Integer.MAX_VALUE));
         }
         messages("This run did not meet these assertions:", check.facts().get(AssertionCoverage.UNMET));
         messages("This run met or reached these assertions:", check.facts().get(AssertionCoverage.MET));

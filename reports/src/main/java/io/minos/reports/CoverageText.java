@@ -4,14 +4,11 @@ import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.ApiCoverage.Row;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Says what a coverage table shows, for the console, {@code summary.md} and {@code report.html}. */
 public record CoverageText(ApiCoverage coverage) {
@@ -85,20 +82,5 @@ public record CoverageText(ApiCoverage coverage) {
             }
         });
         return new Gap(title, explanation, fieldsByRpc);
-    }
-
-    /** Returns the lines of a Markdown section without its heading: the sentence, and a list of what is missing. */
-    public List<String> markdown() {
-        List<String> lines = new ArrayList<>(List.of(sentence(), ""));
-        for (Gap gap : gaps()) {
-            lines.add("- **" + gap.title + ".** " + Summary.escaped(gap.explanation) + " "
-                    + joined(gap.fieldsByRpc.keySet(), rpc -> Summary.code(rpc) + (gap.fieldsByRpc.get(rpc).isEmpty()
-                            ? "" : " (" + joined(gap.fieldsByRpc.get(rpc), Summary::code) + ")")));
-        }
-        return lines;
-    }
-
-    private static String joined(Collection<String> names, Function<String, String> text) {
-        return names.stream().map(text).collect(Collectors.joining(", "));
     }
 }

@@ -3,7 +3,7 @@ package io.minos.reports;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Precedence;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.text.Abridgement;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 
 /** The words of the page. */
 record GlossarySection(Markup page) {
@@ -18,6 +18,6 @@ record GlossarySection(Markup page) {
     }
 
     private void term(String term, String meaning) {
-        page.open("div").leaf("dt", term).leaf("dd", meaning).close();
+        page.open("div").term(term, meaning).close();
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -103,12 +104,13 @@ public record Headline(Verdict verdict, String sentence) {
 
     /** A check's reason tells of its first anomaly, and the headline may be of another. */
     private static String reason(Judgement judgement, CheckResult check) {
-        return Exhibit.first(judgement).filter(first -> first.check().equals(check))
-                // The other anomalies of a crash or an outage are the same event again.
-                .map(first -> first.anomaly().crash() != null || check.check().equals(RecoveryCheck.NAME)
-                        ? CrashText.summary(first.anomaly())
-                        : check.reason().replace(check.anomalies().get(0).summary(), first.anomaly().summary()))
-                .orElse(check.reason());
+        Anomaly shown = Exhibit.first(judgement).filter(first -> first.check().equals(check)).map(Exhibit::anomaly)
+                .orElse(null);
+        if (shown != null && (shown.crash() != null || check.check().equals(RecoveryCheck.NAME))) {
+            return CrashText.summary(shown); // The other anomalies of a crash or an outage are the same event again.
+        }
+        return shown == null || shown.equals(check.anomalies().getFirst()) ? check.reason()
+                : shown.summary() + " (and " + (check.anomalyCount() - 1) + " more)";
     }
 
     /** A cluster that stays down or divided is what an operator needs to hear, whatever else was violated. */

@@ -5,7 +5,7 @@ import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.StretchedTime;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Abridgement;
@@ -112,7 +112,7 @@ final class Intervals {
                         ? " The last " + FAULTS_MAX + " of " + faults.size() + " faults have a row." : "")
                 + (shown.isEmpty() ? "" : " Click an operation to see all of it."));
         if (anomaly.calls().size() > shown.size()) {
-            page.leaf("p", "It takes " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + " to know this; they are in the text below.", "class", "muted");
+            page.note("It takes " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + " to know this; they are in the text below.");
         }
         page.close();
     }
@@ -164,7 +164,7 @@ final class Intervals {
         }
         page.close();
         if (!abridged.equals(call.says())) {
-            page.leaf("p", call.says());
+            page.paragraph(call.says());
         }
         raw(call);
         page.close();
@@ -200,7 +200,7 @@ final class Intervals {
 
     private void raw(Call call) {
         List<String> raw = lines.of(anomaly, call);
-        page.leaf("p", raw.isEmpty() ? "The history does not hold operation #" + call.index() + "." : "Process " + call.process() + " in " + Reports.HISTORY + ":", "class", "muted");
+        page.note(raw.isEmpty() ? "The history does not hold operation #" + call.index() + "." : "Process " + call.process() + " in " + Reports.HISTORY + ":");
         if (!raw.isEmpty()) {
             page.leaf("pre", String.join("\n", raw), "class", "scroll");
         }

@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.OverviewPlot;
 import java.util.Optional;
 
@@ -9,15 +9,15 @@ record OverTimeSection(Markup page, RunReport report, Optional<String> noTimelin
     void write() {
         report.historyFlaw().ifPresent(flaw -> page.open("p", "class", "flaw").leaf("strong", flaw).text(" What was read before is drawn.").close());
         if (report.series().isEmpty()) {
-            page.leaf("p", "No operation was recorded.", "class", "none");
+            page.note("No operation was recorded.");
             return;
         }
         if (report.lacksTimes()) {
-            page.leaf("p", "The history has no times, so there is no latency or throughput to draw.", "class", "none");
+            page.note("The history has no times, so there is no latency or throughput to draw.");
         } else {
             plot();
         }
-        noTimeline.ifPresentOrElse(why -> page.leaf("p", why, "class", "flaw"),
+        noTimeline.ifPresentOrElse(why -> page.styled("flaw", why),
                 () -> page.open("p").leaf("a", "Zoom into the operations and search them in the timeline →", "href", Reports.TIMELINE, "class", "explore").close());
     }
 

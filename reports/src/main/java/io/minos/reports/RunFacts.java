@@ -74,18 +74,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     private static final Set<String> ABBREVIATIONS = Set.of("jdk", "jvm", "os", "cpu", "url");
 
-    /** Without what is shown by itself. */
-    Map<String, String> labelled() {
-        Map<String, String> facts = new LinkedHashMap<>();
-        run.forEach((name, value) -> {
-            if (!BY_THEMSELVES.contains(name) && !text(value).isEmpty()) {
-                facts.put(label(name), text(value));
-            }
-        });
-        return facts;
-    }
-
-    /** The same for people, without what only programs ask for. */
+    /** Returns the facts for people, without those that are shown by themselves or that only programs need. */
     public Map<String, String> readable() {
         Map<String, String> facts = new LinkedHashMap<>();
         run.forEach((name, value) -> {
@@ -120,11 +109,6 @@ public record RunFacts(Map<String, Object> run, String directory) {
         return run.containsKey(SCENARIO) ? text(run.get(SCENARIO)) + " on " + store : store;
     }
 
-    /** What a person types before a command: {@code ./minos} in a checkout, another word where Minos is installed. */
-    public static String launcher() {
-        return NextCommands.launcher();
-    }
-
     /** The command that does the run again; empty: it was no run of Minos, and whoever recorded it did not say. */
     public Optional<String> again() {
         return run.get(COMMAND) instanceof String command ? Optional.of(command) : Optional.empty();
@@ -157,11 +141,6 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     Optional<String> recover() {
         return recover(Path.of(directory), run);
-    }
-
-    /** As a shell takes it for one word, on one line, and with no character that a report would have to replace. */
-    public static String quoted(String argument) {
-        return NextCommands.quoted(argument);
     }
 
     /** {@code peerUrls} is "Peer urls", {@code jdk} is "JDK". */

@@ -2,7 +2,8 @@ package io.minos.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Table;
 import io.minos.reports.plot.Units;
 import java.util.List;
 import java.util.Objects;
@@ -11,20 +12,15 @@ import java.util.Objects;
 record StackDumpsSection(Markup page, List<Event> dumps) {
 
     void write() {
-        page.open("table", "class", "narrow").open("tbody");
+        Table table = page.table("narrow");
         for (Event dump : dumps) {
             JsonNode value = Objects.requireNonNull(dump.value());
             String file = value.path("file").asText();
-            page.open("tr").leaf("td", Units.moment(dump.timeNanos()), "class", "number").open("td");
             // A history may come from anywhere, and must not choose where a link leads.
-            if (file.matches("stacks/[\\w-]+\\.txt")) {
-                page.leaf("a", file, "href", file);
-            } else {
-                page.text("The dump of " + value.path("node").asText() + " is missing. ")
-                        .text(value.path("error").asText());
-            }
-            page.close().leaf("td", "It was taken because " + value.path("reason").asText() + ".").close();
+            table.row(Units.moment(dump.timeNanos()), file.matches("stacks/[\\w-]+\\.txt") ? Markup.link(file, file)
+                            : "The dump of " + value.path("node").asText() + " is missing. "
+                                    + value.path("error").asText(),
+                    "It was taken because " + value.path("reason").asText() + ".");
         }
-        page.close().close();
     }
 }

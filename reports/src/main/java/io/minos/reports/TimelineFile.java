@@ -4,7 +4,8 @@ import io.minos.checker.check.profile.LogClock;
 import io.minos.checker.history.Event;
 import io.minos.checker.verdict.Judgement;
 import io.minos.format.output.Artifacts;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
 import io.minos.reports.timeline.TimelineAssets;
 import io.minos.reports.timeline.TimelineData;
 import java.io.IOException;
@@ -73,16 +74,15 @@ final class TimelineFile implements AutoCloseable {
     private void page(OutputStream out, TimelineData complete, RunReport report) throws IOException {
         report.words().ifPresent(words -> new TreeMap<>(words.logs()).forEach((node, log) ->
                 complete.log(node, log, LogClock.of(words.events(), node))));
-        Markup page = new Markup();
         String title = "Timeline, " + report.judgement().verdict() + ": " + report.facts().subject();
-        PageHead.under(TimelineAssets.POLICY, page, title, TimelineAssets.STYLE);
-        String frame = page.open("body").raw(TimelineAssets.BODY).close().close().toString();
+        String frame = Page.under(TimelineAssets.POLICY, title, TimelineAssets.STYLE,
+                new Markup().open("body").raw(TimelineAssets.BODY).close());
         int end = frame.lastIndexOf("</body>");
         out.write(Artifacts.bytes(frame.substring(0, end)));
         complete.writeEagerParts(out, run(report));
         out.write(utf8("<script>" + TimelineAssets.SCRIPT + "</script>\n"));
         complete.writeLazyParts(out);
-        out.write(utf8(frame.substring(end) + "\n"));
+        out.write(utf8(frame.substring(end)));
     }
 
     private Map<String, Object> run(RunReport report) {

@@ -10,15 +10,16 @@ import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Caveats.Caveat;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
+import io.minos.reports.document.VerdictMark;
 import io.minos.reports.finding.CauseText;
 import io.minos.reports.finding.ClueText;
 import io.minos.reports.finding.CrashText;
 import io.minos.reports.finding.RunFindings;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.text.Abridgement;
-import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
 import io.minos.reports.text.ViolationHeadline;
 import java.util.List;
@@ -39,22 +40,20 @@ record VerdictHeader(Markup page, RunReport report) {
     void write() {
         Judgement judgement = report.judgement();
         Verdict verdict = judgement.verdict();
-        page.open("header", "class", VerdictMark.css(verdict) + " compact");
-        page.open("p", "class", "eyebrow").text("Minos report").leaf("span", report.facts().subject()).close();
-        page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(verdict).close();
+        Page.openHeader(page, verdict, " compact", verdict, "Minos report", report.facts().subject());
         hypothesis(judgement.experiment().hypothesis());
         Triage triage = Triage.of(judgement);
         if (verdict != Verdict.INVALID || report.exhibits().isEmpty()) {
             why();
             findingsAndCaveats(triage);
         } else if (triage.fresh().isEmpty() && triage.foldsKnown()) {
-            page.leaf("p", TriageText.outcome(judgement).orElse(""), "class", "lead");
+            page.styled("lead", TriageText.outcome(judgement).orElse(""));
             findingsAndCaveats(triage);
         } else {
             happened(Exhibit.first(judgement).orElseThrow());
             page.open("details").leaf("summary", "Findings: " + triage.sentence());
-            TriageText.html(page, triage, run -> "");
-            page.leaf("p", Headline.violated(judgement), "class", "meaning").close();
+            TriageText.write(page, triage);
+            page.styled("meaning", Headline.violated(judgement)).close();
             caveats(caveat -> !caveat.topic().equals(Caveats.PROMISES));
         }
         page.close();
@@ -62,7 +61,7 @@ record VerdictHeader(Markup page, RunReport report) {
 
     /** A reader must see the caveats before trusting a pass. */
     private void findingsAndCaveats(Triage triage) {
-        TriageText.html(page, triage, run -> "");
+        TriageText.write(page, triage);
         caveats(caveat -> Set.of(Caveats.SETTINGS, "shapes", "storm").contains(caveat.topic()));
     }
 
@@ -70,14 +69,10 @@ record VerdictHeader(Markup page, RunReport report) {
     private void caveats(Predicate<Caveat> mayBeFolded) {
         Predicate<Caveat> isFolded = mayBeFolded.and(caveat -> !caveat.topic().equals(Caveats.LOGS));
         List<Caveat> all = Caveats.of(report.judgement());
-        all.stream().filter(isFolded.negate()).forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
+        all.stream().filter(isFolded.negate()).forEach(caveat -> page.styled("meaning", caveat.sentence()));
         List<Caveat> folded = all.stream().filter(isFolded).toList();
-        if (!folded.isEmpty()) {
-            page.open("details").leaf("summary",
-                    "Notes on this run: " + String.join(", ", folded.stream().map(Caveat::topic).distinct().toList()));
-            folded.forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
-            page.close();
-        }
+        page.fold("Notes on this run: " + String.join(", ", folded.stream().map(Caveat::topic).distinct().toList()),
+                () -> folded.forEach(caveat -> page.styled("meaning", caveat.sentence())));
     }
 
     /** Whoever stated one asks for it first. */
@@ -90,7 +85,7 @@ record VerdictHeader(Markup page, RunReport report) {
 
     /** What went wrong, what was seen and when, and what the guarantee demands: the picture follows. */
     private void happened(Exhibit exhibit) {
-        page.leaf("p", ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence(), "class", "lead");
+        page.styled("lead", ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence());
         Optional<CauseText> cause = RunFindings.cause(report.judgement(), exhibit.anomaly());
         cause.flatMap(CauseText::extent).ifPresent(extent -> page.open("p", "class", "seen").leaf("b", extent).close());
         String whole = Headline.ended(Sighting.of(exhibit.anomaly()));
@@ -109,13 +104,13 @@ record VerdictHeader(Markup page, RunReport report) {
         ClueText.of(report.judgement(), exhibit.check(), exhibit.anomaly())
                 .about(Clue.Topic.CRASH, Clue.Topic.FILES, Clue.Topic.PROFILE).write(page);
         cause.filter(any -> knowsFaults).ifPresent(known -> known.writeOrigin(page));
-        page.leaf("p", "Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()), "class", "meaning");
+        page.styled("meaning", "Expected: " + ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).expected());
         if (!seen.equals(whole)) {
-            page.open("details").leaf("summary", "The whole description").leaf("p", whole).close();
+            page.open("details").leaf("summary", "The whole description").paragraph(whole).close();
         }
-        report.judgement().availability().degradation().ifPresent(sentence -> page.leaf("p", sentence, "class", "seen"));
+        report.judgement().availability().degradation().ifPresent(sentence -> page.styled("seen", sentence));
         if (!report.judgement().harnessFailures().isEmpty()) {
-            page.leaf("p", Headline.alsoFailed(report.judgement()).strip(), "class", "seen");
+            page.styled("seen", Headline.alsoFailed(report.judgement()).strip());
         }
     }
 
@@ -145,16 +140,16 @@ record VerdictHeader(Markup page, RunReport report) {
     private void why() {
         Judgement judgement = report.judgement();
         Headline headline = Headline.of(judgement);
-        page.leaf("p", headline.sentence(), "class", "lead");
+        page.styled("lead", headline.sentence());
         if (judgement.verdict() != Verdict.VALID && !judgement.reason().isBlank() && !headline.sentence().contains(judgement.reason().strip())) {
-            page.leaf("p", judgement.reason(), "class", "seen");
+            page.styled("seen", judgement.reason());
         }
-        page.leaf("p", switch (judgement.verdict()) {
+        page.styled("meaning", switch (judgement.verdict()) {
             case VALID -> (isBeyondDoubt(judgement) ? "This run gives no reason to doubt the store. " : "")
                     + proofs(judgement) + "A passed test is not a proof that the store is correct.";
             case INVALID -> "The store violated its guarantees.";
             case UNKNOWN -> judgement.failed() ? "This is neither a pass nor a violation of the store." : "This is not a pass: the run showed too little, or a check could not finish.";
-        }, "class", "meaning");
+        });
     }
 
     private static boolean isBeyondDoubt(Judgement judgement) {

@@ -8,11 +8,12 @@ import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.NodeExcerpt;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Table;
 import io.minos.reports.finding.ClueText;
 import io.minos.reports.finding.RunFindings;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Abridgement;
 import io.minos.reports.text.AnomalyText;
@@ -31,7 +32,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     void write() {
         List<Exhibit> exhibits = report.exhibits();
         if (exhibits.isEmpty()) {
-            page.leaf("p", "The checks gave no counterexample; their reasons are below.", "class", "none");
+            page.note("The checks gave no counterexample; their reasons are below.");
         }
         Triage triage = Triage.of(report.judgement());
         List<Triage.Item> open = triage.foldsKnown() ? triage.fresh() : triage.all();
@@ -45,11 +46,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     }
 
     private void folded(String noun, List<Exhibit> exhibits) {
-        if (!exhibits.isEmpty()) {
-            page.open("details").leaf("summary", Units.count(exhibits.size(), noun));
-            cards(exhibits, false);
-            page.close();
-        }
+        page.fold(Units.count(exhibits.size(), noun), () -> cards(exhibits, false));
     }
 
     /** @param lead whether the head of the page describes the first of them */
@@ -65,9 +62,9 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         page.open("article");
         if (!isFirst) {
             page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence())
-                    .leaf("p", new Abridgement(anomaly).sentence(Sighting.of(anomaly)), "class", "summary");
+                    .styled("summary", new Abridgement(anomaly).sentence(Sighting.of(anomaly)));
             RunFindings.cause(report.judgement(), anomaly).filter(any -> isLeading)
-                    .ifPresent(cause -> cause.sentences().forEach(sentence -> page.leaf("p", sentence)));
+                    .ifPresent(cause -> cause.sentences().forEach(sentence -> page.paragraph(sentence)));
         }
         ClueText clues = ClueText.of(report.judgement(), exhibit.check(), anomaly);
         if (!isFirst && isLeading) clues.about(Clue.Topic.CRASH, Clue.Topic.FILES, Clue.Topic.PROFILE).write(page);
@@ -86,17 +83,13 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         }
         List<String> caption = AnomalyText.caption(anomaly);
         if (!caption.isEmpty()) {
-            page.leaf("p", String.join(" ", caption));
+            page.paragraph(String.join(" ", caption));
         }
         if (hasTimeline && !anomaly.calls().isEmpty()) {
             String view = TimelineViolations.link(report.exhibits().indexOf(exhibit));
             page.open("p").leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore").close();
         }
-        if (anomaly.looksLike() != null) {
-            page.open("p").text(anomaly.looksLike().sentence() + " ");
-            TriageText.link(anomaly.looksLike()).ifPresent(url -> page.leaf("a", url, "href", url));
-            page.close();
-        }
+        TriageText.write(page, anomaly.looksLike());
         if (!isOfNode) onset.write(page);
         prelude(exhibit, isFirst);
         steps(exhibit);
@@ -118,9 +111,9 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             page.open("details");
         }
         page.leaf("summary", "The last faults, restarts and snapshots before it was seen at " + Units.moment(prelude.seenNanos()));
-        page.open("table", "class", "narrow").open("tbody");
-        prelude.events().forEach(entry -> page.open("tr").leaf("td", Units.moment(entry.timeNanos()), "class", "number").leaf("td", entry.what()).close());
-        page.close().close().close();
+        Table table = page.table("narrow");
+        prelude.events().forEach(entry -> table.row(Units.moment(entry.timeNanos()), entry.what()));
+        page.close();
     }
 
     private void steps(Exhibit exhibit) {
@@ -130,12 +123,10 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             page.open("details").leaf("summary", "Step by step, as text for a bug report");
             page.leaf("pre", anomaly.summary() + "\n\n" + String.join("\n", text), "class", "scroll").close();
         } else if (exhibit.check().check().equals(InnerPromises.NAME)) {
-            page.leaf("p", "The last transitions before it, from events.log, which begins with a legend:");
+            page.paragraph("The last transitions before it, from events.log, which begins with a legend:");
             page.leaf("pre", String.join("\n", anomaly.steps()), "class", "scroll");
-        } else if (!anomaly.steps().isEmpty()) {
-            page.open("ol", "class", "steps");
-            anomaly.steps().forEach(step -> page.leaf("li", step));
-            page.close();
+        } else {
+            page.group("ol", "steps", () -> anomaly.steps().forEach(step -> page.leaf("li", step)));
         }
     }
 
@@ -143,7 +134,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     private void lastWords(Anomaly anomaly) {
         NodeExcerpt own = anomaly.excerpt();
         if (own != null && !own.lines().isEmpty() && (anomaly.crash() != null || anomaly.calls().isEmpty())) {
-            page.leaf("p", "What " + own.node() + " logged as it failed:");
+            page.paragraph("What " + own.node() + " logged as it failed:");
             page.leaf("pre", String.join("\n", own.lines()), "class", "clue");
         }
     }
@@ -168,10 +159,10 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         List<NodeWords.Line> lines = excerpt.lines();
         String span = "from " + Units.moment(Math.max(0, from)) + " to " + Units.moment(nanos + LOGGED_AFTER_NANOS);
         if (!excerpt.undated().isEmpty()) {
-            page.leaf("p", "The run did not record when the lines of " + String.join(", ", excerpt.undated()) + " arrived, so Minos does not know what was logged there " + span
-                    + ". The logs are in the run's directory, under nodes.", "class", "muted");
+            page.note("The run did not record when the lines of " + String.join(", ", excerpt.undated()) + " arrived, so Minos does not know what was logged there " + span
+                    + ". The logs are in the run's directory, under nodes.");
         } else if (lines.isEmpty()) {
-            page.leaf("p", "The nodes logged nothing " + span + ".", "class", "muted");
+            page.note("The nodes logged nothing " + span + ".");
         }
         if (lines.isEmpty()) {
             return;

@@ -10,7 +10,7 @@ import io.minos.checker.verdict.ApiCoverage.Row;
 import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +49,8 @@ class CoverageReportTest {
 
                 Never sent: 2 of 3 RPCs, 3 of 5 fields and enum values. Sent and never answered: 1. \
                 Answered: 1 RPC, 1 field; under faults: 1 RPC, 0 fields.
-                """, "longer run does. `Range` (`sort_order`), `Put`\n", "not executed. `Range` (`limit`)\n",
-                "It is for \\<tests\\>. `Hash`\n");
+                """, "longer run does. **Range:** `sort_order`  **Put**\n", "not executed. **Range:** `limit`\n",
+                "It is for \\<tests\\>. **Hash**\n");
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -28,7 +28,7 @@ class RunFactsTest {
     void the_recorded_command_is_the_one_to_repeat_and_no_fact() {
         RunFacts facts = new RunFacts(Map.of("command", "./minos run x.yaml --seed 3", "seed", 3), "runs/1");
         assertThat(facts.again()).contains("./minos run x.yaml --seed 3");
-        assertThat(facts.labelled()).containsOnlyKeys("Seed");
+        assertThat(facts.readable()).containsOnlyKeys("Seed");
     }
 
     @Test
@@ -43,10 +43,10 @@ class RunFactsTest {
     @Timeout(30)
     void a_shell_gives_back_what_was_quoted() throws Exception {
         for (String word : List.of("a  b", "`id` $HOME", "it's", "two\nlines\\n'", "tab\t1", "")) {
-            Process shell = new ProcessBuilder("bash", "-c", "printf %s " + RunFacts.quoted(word)).start();
+            Process shell = new ProcessBuilder("bash", "-c", "printf %s " + NextCommands.quoted(word)).start();
 
             assertThat(shell.getInputStream().readAllBytes()).asString(StandardCharsets.UTF_8).isEqualTo(word);
-            assertThat(RunFacts.quoted(word)).hasLineCount(1);
+            assertThat(NextCommands.quoted(word)).hasLineCount(1);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.document.Markdown;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,14 +21,14 @@ class SummaryTest {
 
     @Test
     void texts_from_outside_cannot_format_the_page_or_break_a_table() {
-        assertThat(Summary.escaped("a|b\nc")).isEqualTo("a\\|b c");
-        assertThat(Summary.escaped("<b>*x*_y_`z`[l](u)</b>")).isEqualTo("\\<b\\>\\*x\\*\\_y\\_\\`z\\`\\[l\\](u)\\</b\\>");
-        assertThat(Summary.escaped("back\\slash")).isEqualTo("back\\\\slash");
+        assertThat(Markdown.escaped("a|b\nc")).isEqualTo("a\\|b c");
+        assertThat(Markdown.escaped("<b>*x*_y_`z`[l](u)</b>")).isEqualTo("\\<b\\>\\*x\\*\\_y\\_\\`z\\`\\[l\\](u)\\</b\\>");
+        assertThat(Markdown.escaped("back\\slash")).isEqualTo("back\\\\slash");
     }
 
     @Test
     void says_when_there_was_no_fault() {
-        assertThat(Summary.markdown(SampleRuns.empty())).contains("# UNKNOWN", "Minos knows of none in this history.", "no operation was recorded");
+        assertThat(Summary.markdown(SampleRuns.empty())).contains("# UNKNOWN", "Minos knows of none in this history,", "no operation was recorded");
     }
 
     @Test
@@ -39,7 +40,7 @@ class SummaryTest {
         Judgement sample = SampleRuns.empty();
         Judgement storm = new Judgement(1, Verdict.UNKNOWN, "a reason", sample.run(), sample.checks(), faults, sample.availability(), sample.counts());
 
-        assertThat(Summary.markdown(storm)).contains("| kill | n1 | 20 | 20 |", "| kill | n2 | 20 | 19 |", "Those without evidence, or never injected:", "evidence-7")
+        assertThat(Summary.markdown(storm)).contains("| **kill** | n1 | 20 | 20 |", "| **kill** | n2 | 20 | 19 |", "Those without evidence, or never injected", "evidence-7")
                 .doesNotContain("evidence-8");
         Reports.write(directory, storm);
         String page = Files.readString(directory.resolve(Reports.HTML));
@@ -66,7 +67,7 @@ class SummaryTest {
 
     @Test
     void a_command_keeps_its_backticks() {
-        assertThat(Summary.code("./minos run a.yaml")).isEqualTo("`./minos run a.yaml`");
-        assertThat(Summary.code("./minos run '`a``.yaml'")).isEqualTo("``` ./minos run '`a``.yaml' ```");
+        assertThat(Markdown.code("./minos run a.yaml")).isEqualTo("`./minos run a.yaml`");
+        assertThat(Markdown.code("./minos run '`a``.yaml'")).isEqualTo("``` ./minos run '`a``.yaml' ```");
     }
 }

@@ -1,10 +1,11 @@
 package io.minos.reports.compare;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.PageHead;
-import io.minos.reports.VerdictMark;
 import io.minos.reports.compare.Finding.News;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
+import io.minos.reports.document.Resources;
+import io.minos.reports.document.VerdictMark;
 import io.minos.reports.plot.Patterns;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.RecordedRun;
@@ -31,26 +32,20 @@ public final class ComparisonPage {
     }
 
     private String write() {
-        PageHead.write(page, comparison.words() + ": " + comparison.a().stores() + " and " + comparison.b().stores(), PageHead.styleSheet(ComparisonPage.class, "compare.css"));
-        page.open("body");
         Patterns.define(page);
         header();
-        page.open("main");
-        violations();
-        speed();
-        runs();
-        remarks();
-        page.close().open("footer").text("Written by Minos from the ").leaf("code", "result.json").text(" of each run.").close();
-        return page.close().close().toString() + "\n";
+        page.open("main").section("Violations", this::violations).section("Speed and outages", this::speed)
+                .section("Runs", this::runs).section("Not compared", this::remarks).close()
+                .open("footer").text("Written by Minos from the ", Markup.code("result.json"), " of each run.").close();
+        return Page.html(comparison.words() + ": " + comparison.a().stores() + " and " + comparison.b().stores(),
+                Resources.text(ComparisonPage.class, "compare.css"), page);
     }
 
     private void header() {
-        Verdict verdict = comparison.verdict();
-        page.open("header", "class", VerdictMark.css(verdict)).leaf("p", "Minos comparison", "class", "eyebrow");
-        page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(comparison.words()).close();
-        page.leaf("p", comparison.sentence(), "class", "lead");
+        Page.openHeader(page, comparison.verdict(), "", comparison.words(), "Minos comparison");
+        page.styled("lead", comparison.sentence());
         comparison.newAndKnown().ifPresent(sentence -> page.open("p", "class", "seen").leaf("b", sentence).close());
-        page.leaf("p", comparison.speed(), "class", "seen");
+        page.styled("seen", comparison.speed());
         page.open("dl", "class", "sides");
         for (Side side : List.of(comparison.a(), comparison.b())) {
             page.leaf("dt", side.name()).leaf("dd", comparison.builds(side) + ", " + Units.count(side.recorded().runs().size(), "run"));
@@ -59,29 +54,20 @@ public final class ComparisonPage {
     }
 
     private void violations() {
-        page.open("section").leaf("h2", "Violations");
-        if (comparison.findings().isEmpty()) {
-            page.leaf("p", "Neither side shows any.", "class", "none");
-        }
+        if (comparison.findings().isEmpty()) page.note("Neither side shows any.");
         for (News news : News.values()) {
             List<Finding> findings = comparison.findings(news);
-            boolean folded = news == News.KNOWN && !findings.isEmpty();
-            if (folded) {
-                page.open("details", "class", "known").leaf("summary", Units.count(findings.size(), "known finding"));
-            }
-            findings.stream().limit(SHOWN_MAX).forEach(finding -> violation(news, finding));
-            more(findings.size());
-            if (folded) {
-                page.close();
-            }
+            page.foldIf(news == News.KNOWN, Units.count(findings.size(), "known finding"), () -> {
+                findings.stream().limit(SHOWN_MAX).forEach(finding -> violation(news, finding));
+                more(findings.size());
+            });
         }
-        page.close();
     }
 
     private void violation(News news, Finding finding) {
         page.open("div", "class", "news " + news.text()).open("p").leaf("span", news.words(), "class", "word").text(" ").leaf("code", finding.id())
                 .text(" – " + finding.bug().title()).close();
-        page.leaf("p", finding.summary());
+        page.paragraph(finding.summary());
         page.open("p", "class", "muted").text(seen("A", finding.inA(), comparison.a()) + ", " + seen("B", finding.inB(), comparison.b()) + ". Example: ")
                 .leaf("code", finding.example().directory()).text(", " + finding.fingerprint()).close().close();
     }
@@ -91,16 +77,13 @@ public final class ComparisonPage {
     }
 
     private void speed() {
-        page.open("section").leaf("h2", "Speed and outages");
         comparison.differences().forEach(difference -> new DifferencePlot(page, difference).write());
-        page.leaf("p", "Each circle is one pair of runs, the bar is where the difference lies, and its mark is the mean. A bar that misses the line “same” is more than noise.", "class", "muted");
-        page.close();
+        page.note("Each circle is one pair of runs, the bar is where the difference lies, and its mark is the mean. A bar that misses the line “same” is more than noise.");
     }
 
     private void runs() {
-        page.open("section").leaf("h2", "Runs");
         if (comparison.pairs().isEmpty()) {
-            page.leaf("p", "No scenario was run with the same seed on both sides.", "class", "none").close();
+            page.note("No scenario was run with the same seed on both sides.");
             return;
         }
         comparison.pairs().stream().collect(Collectors.groupingBy(pair -> pair.a().scenario(), LinkedHashMap::new, Collectors.toList())).forEach((scenario, pairs) -> {
@@ -109,7 +92,7 @@ public final class ComparisonPage {
             page.close();
             more(pairs.size());
         });
-        page.leaf("p", "A seed with the verdicts of A and B; a strong frame where they differ.", "class", "muted").close();
+        page.note("A seed with the verdicts of A and B; a strong frame where they differ.");
     }
 
     private void pair(Pair pair) {
@@ -123,19 +106,13 @@ public final class ComparisonPage {
     }
 
     private void remarks() {
-        if (comparison.remarks().isEmpty()) {
-            return;
-        }
-        page.open("section").leaf("h2", "Not compared").open("ul", "class", "remarks");
-        comparison.remarks().stream().limit(SHOWN_MAX).forEach(remark -> page.leaf("li", remark));
-        page.close();
+        page.list("remarks", comparison.remarks().stream().limit(SHOWN_MAX).toList());
         more(comparison.remarks().size());
-        page.close();
     }
 
     private void more(int all) {
         if (all > SHOWN_MAX) {
-            page.leaf("p", Units.count(all - SHOWN_MAX) + " more are in " + ComparisonFile.NAME + ".", "class", "muted");
+            page.note(Units.count(all - SHOWN_MAX) + " more are in " + ComparisonFile.NAME + ".");
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.minos.reports.compare;
 
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.util.stream.DoubleStream;
 
 /** A difference as a sentence and a picture, which is as wide as the page. */
@@ -12,7 +12,7 @@ record DifferencePlot(Markup page, Difference difference) {
     private static final double BEYOND_PAIRS = 2.5;
 
     void write() {
-        page.open("div", "class", difference.isReal() ? "quantity real" : "quantity").leaf("p", difference.sentence(), "class", "says");
+        page.open("div", "class", difference.isReal() ? "quantity real" : "quantity").styled("says", difference.sentence());
         double reach = reach();
         if (reach > 0) {
             picture(reach);

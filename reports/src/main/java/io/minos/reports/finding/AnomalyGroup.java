@@ -6,7 +6,7 @@ import io.minos.checker.measure.logs.NodeLogs;
 import io.minos.checker.verdict.Extent;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Violations;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.minos.reports.finding;
 
-import io.minos.reports.text.Resources;
+import io.minos.reports.document.Resources;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

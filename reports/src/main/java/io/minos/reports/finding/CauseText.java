@@ -5,7 +5,7 @@ import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Origin;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
@@ -125,12 +125,8 @@ public final class CauseText {
     /** Writes the span, and several suspects as a list. */
     public void writeOrigin(Markup page) {
         List<String> suspects = suspects();
-        page.leaf("p", suspects.size() < 2 ? origin() : span(), "class", "seen");
-        if (suspects.size() > 1) {
-            page.open("ul", "style", "margin: 0");
-            suspects.forEach(clause -> page.leaf("li", clause));
-            page.close();
-        }
+        page.styled("seen", suspects.size() < 2 ? origin() : span());
+        if (suspects.size() > 1) page.list("suspects", suspects);
     }
 
     private String words(FaultRecord fault) {

@@ -6,7 +6,7 @@ import io.minos.checker.measure.logs.RunClues;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import java.util.List;
 import java.util.Locale;
@@ -61,12 +61,12 @@ public record ClueText(List<Clue> clues) {
         return clues.stream().flatMap(clue -> Stream.concat(
                         Stream.of(String.format(Locale.ROOT, "%-6s %s", label(clue), clue.sentence())),
                         lines(clue, Units::moment).stream().map(INDENT.repeat(4)::concat)))
-                .map(line -> Markup.visible(line).replaceAll("\\R", " ")).toList();
+                .map(line -> Markup.oneLine(line)).toList();
     }
 
     public void write(Markup page) {
         for (Clue clue : clues) {
-            page.leaf("p", clue.sentence(), "class", "seen");
+            page.styled("seen", clue.sentence());
             if (!clue.lines().isEmpty()) {
                 page.leaf("pre", String.join("\n", lines(clue, Units::moment)), "class", "clue");
             }

@@ -13,7 +13,7 @@ import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Shapes;
 import io.minos.checker.verdict.Violations;
 import io.minos.checker.workload.PlannedWorkloads;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.text.ViolationHeadline;
 import java.util.ArrayList;
 import java.util.HashSet;

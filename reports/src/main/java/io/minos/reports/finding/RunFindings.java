@@ -17,7 +17,7 @@ import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

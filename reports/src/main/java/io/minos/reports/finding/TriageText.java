@@ -2,20 +2,19 @@ package io.minos.reports.finding;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.KnownBug;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
-import io.minos.reports.text.MarkdownText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Renders a triage in the same words for the console, for Markdown and for HTML. Known findings are folded away. */
+/** Renders a triage in the same words for the console and for documents. Known findings are folded away. */
 public final class TriageText {
 
     private static final int RUNS_SHOWN_MAX = 3;
@@ -57,71 +56,40 @@ public final class TriageText {
                 + RunFindings.doubt(run).map(why -> " The run is still no pass. " + why).orElse(""));
     }
 
-    /** Returns paragraphs that end with an empty line, or nothing if there is nothing to say. */
-    public static String markdown(Triage triage) {
-        StringBuilder text = new StringBuilder();
-        if (!triage.all().isEmpty()) {
-            text.append("**").append(MarkdownText.escaped(triage.sentence())).append("**\n\n");
-        }
-        if (!triage.fresh().isEmpty()) {
-            text.append(markdown(triage, triage.fresh()));
-        }
-        if (!triage.known().isEmpty()) {
-            text.append("<details><summary>").append(Units.count(triage.known().size(), "known finding"))
-                    .append("</summary>\n\n").append(markdown(triage, triage.known())).append("</details>\n\n");
-        }
-        triage.notes().forEach(note -> text.append(MarkdownText.escaped(note)).append("\n\n"));
-        return text.toString();
+    /** Writes the findings, without links to their runs. */
+    public static void write(Markup page, Triage triage) {
+        write(page, triage, run -> run);
     }
 
-    private static String markdown(Triage triage, List<Triage.Item> items) {
-        return items.stream().map(item -> "- **" + MarkdownText.escaped(triage.name(item)) + "** – "
-                + MarkdownText.escaped(description(item) + seenIn(item))
-                + link(item).map(url -> " <" + url + ">").orElse("") + "\n").collect(Collectors.joining()) + "\n";
+    /** @param link gives the part that stands for a run */
+    public static void write(Markup page, Triage triage, Function<String, Object> link) {
+        page.group("div", "triage", () -> {
+            if (!triage.all().isEmpty()) page.paragraph(Markup.of("b", triage.counts()));
+            write(page, triage, triage.fresh(), link);
+            page.fold(triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")),
+                    () -> write(page, triage, triage.known(), link));
+            triage.notes().forEach(page::note);
+        });
     }
 
-    /** @param href gives the address of a run's report, or an empty text if the run has none */
-    public static void html(Markup page, Triage triage, UnaryOperator<String> href) {
-        if (triage.all().isEmpty() && triage.notes().isEmpty()) {
-            return;
-        }
-        page.open("div", "class", "triage");
-        if (!triage.all().isEmpty()) {
-            page.open("p").leaf("b", triage.counts()).close();
-        }
-        if (!triage.fresh().isEmpty()) {
-            html(page, triage, triage.fresh(), href);
-        }
-        if (!triage.known().isEmpty()) {
-            page.open("details").leaf("summary",
-                    triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")));
-            html(page, triage, triage.known(), href);
-            page.close();
-        }
-        triage.notes().forEach(note -> page.leaf("p", note, "class", "muted"));
-        page.close();
+    private static void write(Markup page, Triage triage, List<Triage.Item> items, Function<String, Object> link) {
+        page.list("", items.stream().map(item -> {
+            Markup line = name(triage.name(item), item.finding().knownBug()).text(" – " + description(item));
+            List<String> runs = runs(item);
+            runs.forEach(run -> line.text(run.equals(runs.getFirst()) ? " Seen in " : ", ", link.apply(run)));
+            return line.text(runs.isEmpty() ? "" : more(item));
+        }).toList());
     }
 
-    private static void html(Markup page, Triage triage, List<Triage.Item> items, UnaryOperator<String> href) {
-        page.open("ul");
-        for (Triage.Item item : items) {
-            page.open("li");
-            link(item).ifPresentOrElse(url -> page.leaf("a", triage.name(item), "href", url),
-                    () -> page.leaf("code", triage.name(item)));
-            page.text(" – " + description(item));
-            String separator = " Seen in ";
-            for (String run : runs(item)) {
-                page.text(separator);
-                if (href.apply(run).isEmpty()) {
-                    page.text(run);
-                } else {
-                    page.leaf("a", run, "href", href.apply(run));
-                }
-                separator = ", ";
-            }
-            page.text(runs(item).isEmpty() ? "" : more(item)).close();
-        }
-        page.close();
+    /** Writes which known bug a violation looks like, if any. */
+    public static void write(Markup page, @Nullable KnownBug bug) {
+        if (bug == null) return;
+        page.paragraph(bug.sentence() + " ", link(bug).map(url -> Markup.link(url, url)).orElseGet(Markup::new));
+    }
+
+    /** Returns the name of a finding, which links to its known bug if it can. */
+    public static Markup name(String name, @Nullable KnownBug bug) {
+        return link(bug).map(url -> Markup.link(name, url)).orElseGet(() -> Markup.code(name));
     }
 
     /** Returns the title as a sentence. The name of a node keeps its case. */
@@ -137,10 +105,6 @@ public final class TriageText {
         String fix = bug == null || bug.mendedIn().isEmpty() ? "" : "; fixed in " + String.join(", ", bug.mendedIn());
         String note = item.note().isEmpty() ? "" : " " + item.note() + (item.note().endsWith(".") ? "" : ".");
         return item.finding().title() + fix + "." + note;
-    }
-
-    private static Optional<String> link(Triage.Item item) {
-        return link(item.finding().knownBug());
     }
 
     /** Returns the bug's link, if it has one that is safe in a page. */

@@ -1,8 +1,8 @@
 package io.minos.reports.gate;
 
+import io.minos.reports.document.Markup;
 import io.minos.reports.gate.Coverage.Cell;
 import io.minos.reports.gate.Coverage.Row;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ final class CoverageTable {
 
     static void write(Markup page, Coverage coverage) {
         if (coverage.rows().isEmpty()) {
-            page.leaf("p", "No run counts.", "class", "muted");
+            page.note("No run counts.");
             return;
         }
         if (coverage.checks().size() + coverage.faults().size() <= COLUMNS_MAX) {
@@ -50,10 +50,8 @@ final class CoverageTable {
         group(page, "Faults", faults);
         page.close().open("tr").leaf("th", "Scenario", "scope", "col");
         List.of("Runs", "Load", "Operations").forEach(name -> page.leaf("th", name, "scope", "col", "class", "number"));
-        for (List<String> names : List.of(checks, faults)) {
-            names.forEach(name ->
-                    page.open("th", "scope", "col", "class", "upright" + edge(names, name)).leaf("span", name).close());
-        }
+        headings(page, "check ", checks);
+        headings(page, "fault ", faults);
         page.close().close().open("tbody");
         for (Row row : rows) {
             boolean lacking = row.runs() < row.demanded();
@@ -71,6 +69,11 @@ final class CoverageTable {
             page.close();
         }
         page.close().close().close();
+    }
+
+    private static void headings(Markup page, String noun, List<String> names) {
+        names.forEach(name -> page.leaf("th", Markup.of("span", name), "scope", "col", "class",
+                "upright" + edge(names, name), "title", noun + name));
     }
 
     private static void group(Markup page, String title, List<String> columns) {

@@ -3,6 +3,9 @@ package io.minos.reports.gate;
 import io.minos.reports.JunitXml;
 import io.minos.reports.JunitXml.Case;
 import io.minos.reports.Reports;
+import io.minos.reports.document.Markdown;
+import io.minos.reports.document.Page;
+import io.minos.reports.document.Resources;
 import io.minos.reports.summary.OutputDirectory;
 import java.io.IOException;
 import java.net.URI;
@@ -39,10 +42,13 @@ public final class GateReports {
             throws IOException {
         var out = new OutputDirectory(directory);
         out.write(JSON, GateJson.of(decision), warn);
-        out.write(HTML, GateHtml.of(decision, links(directory, decision)), warn);
-        out.write(MARKDOWN, GateMarkdown.of(decision), warn);
+        out.write(HTML, Page.html(decision.headline() + ": " + decision.sentence(),
+                Resources.text(GatePage.class, "gate.css"), GatePage.of(decision, links(directory, decision))), warn);
+        // The summary of a CI job is shown apart from the runs' files, so it has no links to them.
+        String markdown = Markdown.of(GatePage.of(decision, Map.of()));
+        out.write(MARKDOWN, markdown, warn);
         out.write(SARIF, GateSarif.of(decision, uri(fromHere(decision.policy())), line), warn);
-        out.write(Reports.SUMMARY, GateMarkdown.of(decision), warn);
+        out.write(Reports.SUMMARY, markdown, warn);
         out.write(Reports.JUNIT, junit(decision), warn);
     }
 

@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.text.JsonReports;
 import java.util.LinkedHashMap;
 import java.util.List;

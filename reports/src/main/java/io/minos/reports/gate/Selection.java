@@ -3,13 +3,13 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.RunFacts;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.CandidatePattern;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.text.BuildMatch;
+import io.minos.reports.text.NextCommands;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -109,7 +109,7 @@ final class Selection {
             } else {
                 missing(CANDIDATE, target.toString(), "The runs tested " + Units.count(choice.size(), "build") + ": "
                         + ids(choice) + ". Pick one; the one tested last is --candidate "
-                        + RunFacts.quoted(first.id()) + ".");
+                        + NextCommands.quoted(first.id()) + ".");
             }
         }
     }

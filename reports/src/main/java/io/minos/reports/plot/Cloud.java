@@ -1,6 +1,7 @@
 package io.minos.reports.plot;
 
 import io.minos.checker.history.Event;
+import io.minos.reports.document.Markup;
 import io.minos.reports.series.Series.Sample;
 import java.util.List;
 import java.util.TreeMap;

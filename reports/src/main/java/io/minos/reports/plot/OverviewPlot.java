@@ -7,6 +7,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.LeaderChange;
 import io.minos.checker.verdict.Judgement.Window;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.MarkRow.Mark;
 import io.minos.reports.series.Series;
 import io.minos.reports.series.Series.Bucket;

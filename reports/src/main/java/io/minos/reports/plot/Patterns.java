@@ -1,5 +1,7 @@
 package io.minos.reports.plot;
 
+import io.minos.reports.document.Markup;
+
 /** Hatchings: what tells areas apart where colours do not. */
 public final class Patterns {
     private static final String[] BANDS = {"band-a", "band-b", "band-c"};

@@ -1,18 +1,18 @@
 package io.minos.reports.summary;
 
-import static io.minos.reports.text.MarkdownText.escaped;
-
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
 import io.minos.reports.JunitXml;
 import io.minos.reports.JunitXml.Case;
 import io.minos.reports.Reports;
+import io.minos.reports.document.Markdown;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
+import io.minos.reports.document.Table;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,25 +113,15 @@ public final class CommandSummary {
     }
 
     private String markdown(Path directory, String word, String sentence) {
-        var text = new StringBuilder("# " + word + "\n\n" + TriageText.markdown(triage));
-        text.append("**").append(escaped(sentence.strip())).append("**\n");
-        if (!parts.isEmpty()) {
-            text.append("\n| Verdict | Test | Why |\n| --- | --- | --- |\n");
-        }
+        Markup page = Markup.of("h1", word);
+        TriageText.write(page, triage);
+        Table table = page.styled("lead", sentence).table("", "Verdict", "Test", "Why");
         parts.stream().sorted(Comparator.comparing(Part::outcome, Comparator.nullsLast(Comparator.reverseOrder())))
-                .limit(ROWS_MAX).forEach(part -> text.append(row(directory, part)));
-        if (parts.size() > ROWS_MAX) {
-            text.append("\n").append(parts.size() - ROWS_MAX).append(" more are in ").append(Reports.JUNIT + ".\n");
-        }
-        return text.toString();
-    }
-
-    private static String row(Path directory, Part part) {
-        String name = escaped(part.name());
-        String link = report(directory, part).map(path -> "[" + name + "]("
-                + URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20") + ")")
-                .orElse(name);
-        return "| " + part.word() + " | " + link + " | " + escaped(part.reason()) + " |\n";
+                .limit(ROWS_MAX).forEach(part -> table.row(part.word(), report(directory, part)
+                        .<Object>map(path -> Markup.link(part.name(), Page.address(path))).orElse(part.name()),
+                        part.reason()));
+        if (parts.size() > ROWS_MAX) page.paragraph(parts.size() - ROWS_MAX, " more are in " + Reports.JUNIT + ".");
+        return Markdown.of(page);
     }
 
     private static Optional<String> report(Path directory, Part part) {

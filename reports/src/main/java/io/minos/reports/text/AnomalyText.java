@@ -5,7 +5,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Origin;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -199,6 +199,6 @@ public final class AnomalyText {
     }
 
     private static String line(String text) {
-        return Markup.visible(text).replaceAll("\\R", " ");
+        return Markup.oneLine(text);
     }
 }

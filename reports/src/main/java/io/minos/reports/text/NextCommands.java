@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.workload.PlannedWorkloads;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.minos.reports.text;
 
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Prelude;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class PreludeText {
         for (Prelude.Entry entry : prelude.events()) {
             String moment = Units.moment(entry.timeNanos());
             lines.add(" ".repeat(2 + Math.max(0, seen.length() - moment.length())) + moment + "  "
-                    + Markup.visible(entry.what()).replaceAll("\\R", " "));
+                    + Markup.oneLine(entry.what()));
         }
         return lines;
     }

@@ -6,6 +6,7 @@ import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
+import io.minos.reports.document.Resources;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.minos.reports.timeline;
 
-import io.minos.reports.text.Resources;
+import io.minos.reports.document.Resources;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;

@@ -120,7 +120,7 @@ class BaselineTest {
     void reports_lead_with_the_new_finding_and_keep_the_verdict() throws Exception {
         Reports.Files files = Reports.write(directory, LOSS.recordIn(loss().at(20, "auth/unauthorized").run()));
 
-        assertThat(Files.readString(files.summary())).startsWith("# INVALID\n\n**1 new, 1 known. New: auth/unauth")
+        assertThat(Files.readString(files.summary())).startsWith("# INVALID\n\n**1 new, 1 known**\n\n- `auth/unauth")
                 .contains("**Unauthorized access").doesNotContain("<b>why");
         assertThat(Files.readString(files.html())).contains("1 new, 1 known", "<summary>1 known finding")
                 .doesNotContain("<b>why");

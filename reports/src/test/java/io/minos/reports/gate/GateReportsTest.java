@@ -69,7 +69,7 @@ class GateReportsTest {
 
     @Test
     void in_markdown_all_text_is_text() throws IOException {
-        assertThat(text(GateReports.MARKDOWN)).startsWith("## ? NOT ENOUGH EVIDENCE\n").contains("\\<script\\>x\\</script\\> \\| \\[a\\](b) {0}").doesNotContain(" <script");
+        assertThat(text(GateReports.MARKDOWN)).startsWith("# NOT ENOUGH EVIDENCE\n").contains("\\<script\\>x\\</script\\> \\| \\[a\\](b) {0}").doesNotContain(" <script");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.minos.checker.verdict.Judgement.Counts;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.LeaderChange;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.document.Markup;
 import io.minos.reports.series.Percentiles;
 import io.minos.reports.series.Series;
 import io.minos.reports.series.Series.Bucket;

@@ -1,8 +1,8 @@
 package io.minos.reports.serve.page;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.VerdictMark;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.VerdictMark;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.shelf.JudgedRun;
 import io.minos.reports.serve.shelf.Subject;

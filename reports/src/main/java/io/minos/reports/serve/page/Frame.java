@@ -1,7 +1,8 @@
 package io.minos.reports.serve.page;
 
-import io.minos.reports.PageHead;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
+import io.minos.reports.document.Resources;
 import io.minos.reports.plot.Patterns;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -11,7 +12,7 @@ public final class Frame {
     /** No page needs more than its own style and our script. */
     public static final String POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'";
 
-    private static final String STYLE = PageHead.styleSheet(Frame.class, "serve.css");
+    private static final String STYLE = Resources.text(Frame.class, "serve.css");
 
     /** Where the reader is. */
     enum Place { RUNS, TRENDS, ELSEWHERE }
@@ -20,9 +21,7 @@ public final class Frame {
 
     /** @param content writes the header, and then the rest between {@link #main} and {@code close} */
     static String page(String title, Place place, Filter filter, Consumer<Markup> content) {
-        Markup page = new Markup();
-        PageHead.under(POLICY, page, title + " – Minos", STYLE);
-        page.open("body", "class", "served").leaf("a", "Skip to the content", "href", "#content", "class", "skip");
+        Markup page = new Markup().open("body", "class", "served").leaf("a", "Skip to the content", "href", "#content", "class", "skip");
         Patterns.define(page);
         page.open("nav", "aria-label", "Pages").leaf("b", "Minos");
         link(page, "Runs", filter.withPage(1).on("/"), place == Place.RUNS);
@@ -30,12 +29,12 @@ public final class Frame {
         page.close();
         content.accept(page);
         page.leaf("script", "", "src", Links.SCRIPT, "defer", "defer");
-        return page.close().close() + "\n";
+        return Page.under(POLICY, title + " – Minos", STYLE, page.close());
     }
 
     /** What makes pages pleasant: {@code /} leads to the filter, and a run that is under way is followed. All work without it. */
     public static String script() {
-        return PageHead.styleSheet(Frame.class, "serve.js");
+        return Resources.text(Frame.class, "serve.js");
     }
 
     private static void link(Markup page, String text, String address, boolean here) {
@@ -54,7 +53,7 @@ public final class Frame {
     static void title(Markup page, String title, String lead) {
         page.open("header", "class", "plain").leaf("h1", title);
         if (!lead.isEmpty()) {
-            page.leaf("p", lead, "class", "lead");
+            page.styled("lead", lead);
         }
         page.close();
     }

@@ -1,9 +1,8 @@
 package io.minos.reports.serve.page;
 
+import io.minos.reports.document.Page;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 
 /** Addresses of what is served. A file's is its path below {@value #RUNS}, so that links between reports work. */
 public final class Links {
@@ -17,24 +16,19 @@ public final class Links {
 
     /** A run's own page. */
     public static String run(String path) {
-        return RUNS + (path.isEmpty() ? "" : encoded(path) + "/");
+        return RUNS + (path.isEmpty() ? "" : Page.address(path) + "/");
     }
 
     static String file(String run, String name) {
-        return run(run) + encoded(name);
+        return run(run) + Page.address(name);
     }
 
     static String zip(String run) {
-        return ZIP + encoded(run);
+        return ZIP + Page.address(run);
     }
 
     static String compare(String a, String b) {
         return COMPARE + "?run=" + word(a) + "&run=" + word(b);
-    }
-
-    /** Names may have spaces, quotes, percent signs and any letters. */
-    private static String encoded(String path) {
-        return Arrays.stream(path.split("/")).map(Links::word).collect(Collectors.joining("/"));
     }
 
     /** With everything escaped that could mean something in an address or a header. */

@@ -1,6 +1,6 @@
 package io.minos.reports.serve.page;
 
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Spark;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
@@ -16,9 +16,9 @@ public record LivePage(UnderWay run) {
 
     private void write(Markup page) {
         Progress progress = run.progress();
-        page.open("header", "class", "live").leaf("p", run.path(), "class", "eyebrow");
+        page.open("header", "class", "live").styled("eyebrow", run.path());
         page.open("h1").leaf("span", "▶", "class", "glyph", "aria-hidden", "true").text("Under way").close();
-        page.leaf("p", Frame.seeded(progress.subject().scenario(), progress.subject().seed()) + " on " + progress.subject().store(), "class", "lead");
+        page.styled("lead", Frame.seeded(progress.subject().scenario(), progress.subject().seed()) + " on " + progress.subject().store());
         part(page, "p", "phase", inside -> inside.text(capital(ProgressWords.phase(progress)) + "."));
         page.leaf("p", "Minos no longer responds. Start it again, and this page will resume.", "id", "silence", "class", "flaw", "role", "alert", "hidden", "hidden");
         page.open("noscript").open("p").leaf("a", "Show newer figures", "href", "").close().close().close();
@@ -38,24 +38,20 @@ public record LivePage(UnderWay run) {
 
     private static void figures(Markup page, Progress progress) {
         page.open("div", "class", "tiles");
-        tile(page, "ok", Units.count(progress.ok()), "happened");
-        tile(page, "fail", Units.count(progress.fail()), "certainly did not");
-        tile(page, "info", Units.count(progress.info()), "nobody knows");
-        tile(page, "Leader", progress.leader().isEmpty() ? "–" : progress.leader().split(" ")[0], progress.leader().isEmpty() ? "none was seen" : progress.leader());
-        page.open("div", "class", "tile").leaf("p", "ok a second, in the last minute", "class", "name");
-        Spark.columns(page, progress.okPerSecond());
-        page.leaf("p", progress.okPerSecond().isEmpty() ? "" : Units.rate(progress.okPerSecond().get(progress.okPerSecond().size() - 1)) + " in the last second", "class", "note");
+        page.tile("ok", Units.count(progress.ok()), "happened");
+        page.tile("fail", Units.count(progress.fail()), "certainly did not");
+        page.tile("info", Units.count(progress.info()), "nobody knows");
+        page.tile("Leader", progress.leader().isEmpty() ? "–" : progress.leader().split(" ")[0], progress.leader().isEmpty() ? "none was seen" : progress.leader());
+        page.open("div", "class", "tile").styled("name", "ok a second, in the last minute");
+        page.text(Spark.columns(progress.okPerSecond()));
+        page.styled("note", progress.okPerSecond().isEmpty() ? "" : Units.rate(progress.okPerSecond().get(progress.okPerSecond().size() - 1)) + " in the last second");
         page.close().close();
-    }
-
-    private static void tile(Markup page, String name, String figure, String note) {
-        page.open("div", "class", "tile").leaf("p", name, "class", "name").leaf("p", figure, "class", "figure").leaf("p", note, "class", "note").close();
     }
 
     private static void faults(Markup page, Progress progress) {
         page.leaf("h2", "Faults in force");
         if (progress.faults().isEmpty()) {
-            page.leaf("p", "None.", "class", "none");
+            page.note("None.");
             return;
         }
         page.open("ul", "class", "in-force");

@@ -1,9 +1,9 @@
 package io.minos.reports.serve.page;
 
 import io.minos.reports.Reports;
-import io.minos.reports.VerdictMark;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
 import io.minos.reports.finding.TriageText;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
 import io.minos.reports.serve.shelf.JudgedRun;
@@ -11,9 +11,7 @@ import io.minos.reports.serve.shelf.NoRun;
 import io.minos.reports.serve.shelf.Shelved;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A run that is over: its files, and what to do with them.
@@ -42,14 +40,13 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
 
     private void write(Markup page) {
         if (run instanceof JudgedRun judged) {
-            page.open("header", "class", VerdictMark.css(judged.verdict())).leaf("p", run.path(), "class", "eyebrow");
-            page.open("h1").leaf("span", VerdictMark.glyph(judged.verdict()), "class", "glyph", "aria-hidden", "true").text(judged.verdict()).close();
-            page.leaf("p", Frame.seeded(judged.subject().scenario(), judged.subject().seed()) + " on " + judged.subject().store(), "class", "lead");
-            page.leaf("p", judged.sentence(), "class", "seen");
-            TriageText.html(page, judged.triage(), path -> "");
+            Page.openHeader(page, judged.verdict(), "", judged.verdict(), run.path());
+            page.styled("lead", Frame.seeded(judged.subject().scenario(), judged.subject().seed()) + " on " + judged.subject().store());
+            page.styled("seen", judged.sentence());
+            TriageText.write(page, judged.triage());
             page.close();
         } else {
-            page.open("header", "class", "plain").leaf("p", run.path(), "class", "eyebrow").leaf("h1", "Not checked").leaf("p", run instanceof NoRun other ? other.why() : "", "class", "seen").close();
+            page.open("header", "class", "plain").styled("eyebrow", run.path()).leaf("h1", "Not checked").styled("seen", run instanceof NoRun other ? other.why() : "").close();
         }
         Frame.main(page);
         actions(page);
@@ -78,23 +75,18 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
     }
 
     private void files(Markup page) {
-        Map<Boolean, List<Listed>> byDepth = files.stream().collect(Collectors.partitioningBy(Listed::isData));
-        page.open("section").leaf("h2", "Files");
-        list(page, byDepth.get(false));
-        if (!byDepth.get(true).isEmpty()) {
-            page.open("details").leaf("summary", "The nodes' data: " + Units.count(byDepth.get(true).size(), "file"));
-            list(page, byDepth.get(true));
-            page.close();
-        }
-        page.close();
+        List<Listed> data = files.stream().filter(Listed::isData).toList();
+        page.section("Files", () -> {
+            list(page, files.stream().filter(file -> !file.isData()).toList());
+            page.fold("The nodes' data: " + Units.count(data.size(), "file"), () -> list(page, data));
+        });
     }
 
     private void list(Markup page, List<Listed> some) {
-        page.open("ul", "class", "files");
-        some.stream().limit(FILES_MAX).forEach(file -> page.open("li").leaf("a", file.name(), "href", Links.file(run.path(), file.name())).text(" ").leaf("span", size(file.bytes())).close());
-        page.close();
+        page.list("files", some.stream().limit(FILES_MAX).map(file -> Markup
+                .link(file.name(), Links.file(run.path(), file.name())).text(" ").leaf("span", size(file.bytes()))).toList());
         if (some.size() > FILES_MAX) {
-            page.leaf("p", "… and " + Units.count(some.size() - FILES_MAX) + " more, which the zip has", "class", "muted");
+            page.note("… and " + Units.count(some.size() - FILES_MAX) + " more, which the zip has");
         }
     }
 

@@ -3,20 +3,19 @@ package io.minos.reports.serve.page;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
-import io.minos.reports.TableHead;
-import io.minos.reports.VerdictMark;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Table;
+import io.minos.reports.document.VerdictMark;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
 import io.minos.reports.serve.shelf.Contents;
 import io.minos.reports.serve.shelf.JudgedRun;
-import io.minos.reports.serve.shelf.NoRun;
 import io.minos.reports.serve.shelf.Subject;
 import io.minos.reports.serve.shelf.UnderWay;
+import io.minos.reports.text.NextCommands;
 import io.minos.reports.text.Times;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +49,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         underWay(page);
         List<JudgedRun> wanted = contents.runs().stream().filter(filter::accepts).toList();
         if (contents.runs().isEmpty()) {
-            page.open("p", "class", "lead").text("There is no checked run in " + served + " yet. ").leaf("code", RunFacts.launcher() + " run").text(" makes one.").close();
+            page.open("p", "class", "lead").text("There is no checked run in " + served + " yet. ").leaf("code", NextCommands.launcher() + " run").text(" makes one.").close();
         } else {
             findings(page, triage(wanted));
             new FilterForm(page, filter, "/", contents.runs()).write();
@@ -83,11 +82,9 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         int pages = (wanted.size() + ROWS - 1) / ROWS;
         int shown = Math.min(filter.page(), pages);
         List<JudgedRun> rows = wanted.subList((shown - 1) * ROWS, Math.min(wanted.size(), shown * ROWS));
-        page.open("form", "method", "get", "action", Links.COMPARE, "class", "runs").open("table");
-        TableHead.write(page, "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Findings");
-        page.open("tbody");
-        rows.forEach(run -> row(page, run));
-        page.close().close();
+        page.open("form", "method", "get", "action", Links.COMPARE, "class", "runs");
+        Table table = page.table("", "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Findings");
+        rows.forEach(run -> table.row(Markup.of(cells -> cells(cells, run))));
         page.open("p", "class", "pick").leaf("button", "Compare").text(" the two runs that are ticked").close().close();
         if (pages > 1) {
             page.open("p", "class", "pages");
@@ -104,12 +101,10 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         }
     }
 
-    private void row(Markup page, JudgedRun run) {
+    private void cells(Markup page, JudgedRun run) {
         String name = Frame.seeded(run.subject().scenario(), run.subject().seed());
-        page.open("tr").open("td", "class", "tick").empty("input", "type", "checkbox", "name", "run", "value", run.path(), "aria-label", "Compare " + name).close();
-        page.open("td", "class", "verdict");
-        VerdictMark.badge(page, run.verdict());
-        page.close().open("td", "class", "run").leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
+        page.open("td", "class", "tick").empty("input", "type", "checkbox", "name", "run", "value", run.path(), "aria-label", "Compare " + name).close();
+        page.leaf("td", VerdictMark.badge(run.verdict()), "class", "verdict").open("td", "class", "run").leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
         page.leaf("a", run.path().isEmpty() ? served : run.path(), "href", Links.run(run.path()), "class", "path", "title", "Its files").close();
         page.open("td", "class", "store").text(run.subject().store());
         if (hasNamesake(run)) {
@@ -123,12 +118,8 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         if (fresh.size() > FINDINGS) {
             page.leaf("span", "and " + (fresh.size() - FINDINGS) + " more", "class", "muted");
         }
-        if (!run.triage().known().isEmpty()) {
-            page.open("details").leaf("summary", run.triage().known().size() + " known");
-            run.triage().known().forEach(item -> finding(page, item));
-            page.close();
-        }
-        page.close().close();
+        List<Triage.Item> known = run.triage().known();
+        page.fold(known.size() + " known", () -> known.forEach(item -> finding(page, item))).close();
     }
 
     private void finding(Markup page, Triage.Item item) {
@@ -154,14 +145,8 @@ public record RunsPage(Contents contents, Filter filter, String served) {
 
     /** A long list of findings is folded as a whole, so that the runs stay in sight. */
     private static void findings(Markup page, Triage triage) {
-        boolean folded = triage.fresh().size() > FINDINGS_OPEN_MAX;
-        if (folded) {
-            page.open("details", "class", "triage").leaf("summary", triage.sentence());
-        }
-        TriageText.html(page, triage, path -> Links.file(path, Reports.HTML));
-        if (folded) {
-            page.close();
-        }
+        page.foldIf(triage.fresh().size() > FINDINGS_OPEN_MAX, triage.sentence(),
+                () -> TriageText.write(page, triage, path -> Markup.link(path, Links.file(path, Reports.HTML))));
     }
 
     /** Returns whether another build has the same store and version. */
@@ -172,37 +157,18 @@ public record RunsPage(Contents contents, Filter filter, String served) {
     }
 
     private void others(Markup page) {
-        if (contents.others().isEmpty()) {
-            return;
-        }
-        page.open("section").leaf("h2", Units.count(contents.others().size(), "directory").replace("directorys", "directories") + " without a run to show").open("dl", "class", "others");
-        for (NoRun other : contents.others().subList(0, Math.min(OTHERS_MAX, contents.others().size()))) {
-            page.open("dt");
-            if (other.history()) {
-                page.leaf("a", other.path(), "href", Links.run(other.path()));
-            } else {
-                page.text(other.path().isEmpty() ? served : other.path());
-            }
-            page.close().leaf("dd", other.why());
-        }
-        page.close();
-        if (contents.others().size() > OTHERS_MAX) {
-            page.leaf("p", "… and " + Units.count(contents.others().size() - OTHERS_MAX) + " more", "class", "muted");
-        }
-        page.close();
+        int count = contents.others().size();
+        page.section("others", Units.count(count) + (count == 1 ? " directory" : " directories") + " without a run to show", () -> {
+            page.group("dl", "others", () -> contents.others().stream().limit(OTHERS_MAX).forEach(other -> page.term(
+                    other.history() ? Markup.link(other.path(), Links.run(other.path()))
+                            : other.path().isEmpty() ? served : other.path(), other.why())));
+            if (count > OTHERS_MAX) page.note("… and " + Units.count(count - OTHERS_MAX) + " more");
+        });
     }
 
     private void reports(Markup page) {
-        if (contents.reports().isEmpty()) {
-            return;
-        }
-        page.open("section").leaf("h2", "Reports of many runs").open("ul", "class", "reports");
-        for (String report : contents.reports()) {
-            int name = report.lastIndexOf('/') + 1;
-            String directory = report.substring(0, Math.max(0, name - 1));
-            String file = report.substring(name).equals("campaign.json") ? Reports.SUMMARY : report.substring(name);
-            page.open("li").leaf("a", (directory.isEmpty() ? "" : directory + "/") + file, "href", Links.file(directory, file)).close();
-        }
-        page.close().close();
+        page.section("Reports of many runs", () -> page.list("reports", contents.reports().stream()
+                .map(report -> report.replaceFirst("(^|/)campaign\\.json$", "$1" + Reports.SUMMARY))
+                .map(file -> Markup.link(file, Links.file("", file))).toList()));
     }
 }

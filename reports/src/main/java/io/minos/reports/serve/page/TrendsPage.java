@@ -2,8 +2,8 @@ package io.minos.reports.serve.page;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
-import io.minos.reports.VerdictMark;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.VerdictMark;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
 import io.minos.reports.serve.shelf.JudgedRun;
@@ -43,12 +43,12 @@ public record TrendsPage(List<JudgedRun> all, Filter filter) {
         List<List<JudgedRun>> lines = kinds.stream().filter(runs -> runs.size() > 1).toList();
         lines.stream().limit(KINDS_MAX).forEach(runs -> kind(page, runs));
         if (lines.size() > KINDS_MAX) {
-            page.leaf("p", "… and " + Units.count(lines.size() - KINDS_MAX) + " more scenarios and targets: choose some above.", "class", "muted");
+            page.note("… and " + Units.count(lines.size() - KINDS_MAX) + " more scenarios and targets: choose some above.");
         }
         long single = kinds.size() - lines.size();
         if (lines.isEmpty() || single > 0) {
-            page.leaf("p", lines.isEmpty() ? "A trend takes two runs of one scenario on one target; there are none here." : Units.count(single, "scenario")
-                    + (single == 1 ? " was" : " were") + " run once, which makes no trend.", "class", "muted");
+            page.note(lines.isEmpty() ? "A trend takes two runs of one scenario on one target; there are none here." : Units.count(single, "scenario")
+                    + (single == 1 ? " was" : " were") + " run once, which makes no trend.");
         }
         page.close();
     }
@@ -77,8 +77,8 @@ public record TrendsPage(List<JudgedRun> all, Filter filter) {
             new TrendPlot(page, figure, runs).write();
         }
         page.close();
-        page.leaf("p", "From " + Times.minute(any.began()) + " to " + Times.minute(newestFirst.get(0).began()) + " UTC"
-                + (runs.size() < newestFirst.size() ? ", the latest " + runs.size() + " runs" : "") + ". Each mark is a run and leads to its report.", "class", "muted").close();
+        page.note("From " + Times.minute(any.began()) + " to " + Times.minute(newestFirst.get(0).began()) + " UTC"
+                + (runs.size() < newestFirst.size() ? ", the latest " + runs.size() + " runs" : "") + ". Each mark is a run and leads to its report.").close();
     }
 
     /** {@code 12 runs: 10 VALID, 2 INVALID}. */

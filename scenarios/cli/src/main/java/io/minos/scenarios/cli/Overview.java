@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli;
 
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.os.terminal.PlainText;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class Overview implements Runnable {
                   %1$s run smoke
 
                 `%1$s help COMMAND` explains a command, and `%1$s help all` lists them all.
-                """.formatted(RunFacts.launcher()));
+                """.formatted(NextCommands.launcher()));
     }
 
     private static String all(CommandSpec minos) {
@@ -92,7 +92,7 @@ final class Overview implements Runnable {
         return page(text + """
                 `%s help COMMAND` explains a command, with examples.
                 Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage, 255 Minos itself failed or was interrupted.
-                """.formatted(RunFacts.launcher()));
+                """.formatted(NextCommands.launcher()));
     }
 
     private static Map<String, String> rows(CommandSpec minos, String names) {
@@ -114,7 +114,7 @@ final class Overview implements Runnable {
     }
 
     private static String page(String body) {
-        return "Usage: " + RunFacts.launcher() + " COMMAND [OPTIONS]\n\n" + body
+        return "Usage: " + NextCommands.launcher() + " COMMAND [OPTIONS]\n\n" + body
                 + packageHome().map(home -> "Manual and examples: " + home.resolve("README.md") + "\n").orElse("");
     }
 

@@ -316,7 +316,7 @@ class CampaignCommandTest {
         assertThat(out.toString()).as("other runs may need the entry").doesNotContain("did not occur");
         assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml")).isZero();
 
-        assertThat(file("merged/summary.md")).startsWith("# INVALID\n\n**0 new, 1 known.")
+        assertThat(file("merged/summary.md")).startsWith("# INVALID\n\n**0 new, 1 known**")
                 .contains("did not occur: lost-write", "<summary>1 run with only known findings");
         assertThat(file("merged/campaign.json")).contains("\"exitCode\" : 0", "\"countsAs\" : \"valid\"");
         assertThat(merge("parts", "--out", "merged")).isEqualTo(1);

@@ -47,9 +47,9 @@ class GateCandidateTest extends GateFixture {
                 " UTC", BUILD, "1 further run does not count, of which 1 failed.",
                 ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
                 "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.", "are met");
-        assertThat(report("gate.md")).containsSubsequence("## ✓ SHIP\n", "etcd 3.6.17", BUILD, "Tested: ",
+        assertThat(report("gate.md")).containsSubsequence("# SHIP\n", "etcd 3.6.17", "tested ", BUILD,
                 "| Scenario | kills | smoke |", "| fault kill | 8 | · |", "| check watch | 2 | 2 |", "Counted: 4 runs",
-                "last-year | INVALID | etcd 3.4.23@");
+                "last-year | INVALID |", "It tested etcd 3.4.23@");
         assertThat(json("gate.json").at("/candidates/0/sha256").asText()).isEqualTo(BUILD);
         assertThat(json("gate.json").path("runs").findValuesAsText("counted"))
                 .containsExactly("true", "true", "true", "true", "false");
@@ -355,7 +355,7 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate(WAIVER, "runs")).isEqualTo(SHIP);
         assertThat(printed).contains("\nSHIP WITH 1 WAIVER: ", "1 passed, 1 had only waived bugs");
         assertThat(report("gate.html")).contains("SHIP WITH 1 WAIVER</h1>", ">WAIVED<");
-        assertThat(report("gate.md")).startsWith("## ✓ SHIP WITH 1 WAIVER\n").contains("1 held, 1 waived");
+        assertThat(report("gate.md")).startsWith("# SHIP WITH 1 WAIVER\n").contains("1 held, 1 waived");
         assertThat(json("gate.json").path("decision").asText()).isEqualTo("ship");
         assertThat(json("gate.sarif").at("/runs/0/results")).isEmpty();
         assertThat(gate(WAIVER + "bugs: {oneRunIn: 2, confidence: 70%}", "runs")).isEqualTo(NOT_ENOUGH);

@@ -123,7 +123,7 @@ class GateFirstScreenTest extends GateFixture {
 
         assertThat(gate("checks: [watch]", "runs", "--verbose")).isEqualTo(DO_NOT_SHIP);
         assertThat(printed).containsPattern("ran +checks +watch");
-        assertThat(report("gate.md")).contains("| ! | Check watch |");
+        assertThat(report("gate.md")).contains("### ! Check watch");
         assertThat(List.of(printed, report("gate.html"), report("gate.md")))
                 .allSatisfy(text -> assertThat(text).doesNotContain("passing run", "more runs"));
     }

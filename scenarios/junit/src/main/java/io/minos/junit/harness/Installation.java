@@ -1,8 +1,8 @@
 package io.minos.junit.harness;
 
 import io.minos.node.mutant.Mutant;
-import io.minos.reports.RunFacts;
 import io.minos.reports.finding.Baseline;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.gate.baseline.BaselineFile;
 import io.minos.scenarios.launch.RunEnvironment;
 import io.minos.scenarios.launch.console.Console;
@@ -76,7 +76,7 @@ record Installation(Path home, Optional<String> mutant, Baseline baseline, Optio
 
     @Override
     public RunLine line(String verb, @Nullable String scenario) {
-        return new RunLine(RunFacts.quoted(launcher())).with("--mutant", mutant.orElse(null)).argument(verb)
+        return new RunLine(NextCommands.quoted(launcher())).with("--mutant", mutant.orElse(null)).argument(verb)
                 .argument(scenario);
     }
 }

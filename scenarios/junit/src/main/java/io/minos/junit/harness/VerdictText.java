@@ -7,13 +7,13 @@ import io.minos.junit.port.Judged;
 import io.minos.reports.Caveats;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.document.Markup;
 import io.minos.reports.finding.RunFindings;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
-import io.minos.reports.plot.Markup;
 import io.minos.reports.text.AnomalyText;
-import io.minos.reports.text.Demand;
 import io.minos.reports.text.PreludeText;
+import io.minos.reports.text.ViolationHeadline;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class VerdictText {
                 .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream()).findFirst();
         example.ifPresent(exhibit -> {
             lines.add("");
-            lines.add("Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()));
+            lines.add("Expected: " + ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).expected());
             lines.addAll(counterexample(exhibit.anomaly(), headline));
         });
         long seed = judgement.run().get("seed") instanceof Number number ? number.longValue() : 0;
@@ -79,6 +79,6 @@ final class VerdictText {
 
     /** Anybody's text, on one line. */
     private static String line(String text) {
-        return Markup.visible(text).replaceAll("\\R", " ");
+        return Markup.oneLine(text);
     }
 }

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
+import io.minos.reports.document.Markup;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.runs.Provenance;
@@ -68,7 +69,7 @@ public final class CampaignDirectory implements AutoCloseable {
     private final Map<String, Map<String, String>> untested = new TreeMap<>();
     private CampaignState campaign;
     /** What a hunt puts at the top of the summary; empty for the campaign's own verdict and findings. */
-    private String summaryOpening = "";
+    private Optional<Markup> summaryOpening = Optional.empty();
 
     private CampaignDirectory(Path directory, FileChannel lock, CampaignState campaign, Baseline baseline) {
         this.directory = directory;
@@ -356,15 +357,15 @@ public final class CampaignDirectory implements AutoCloseable {
         return campaign;
     }
 
-    /** Begins the summary with this Markdown from now on, in place of the campaign's verdict and findings. */
-    public void openSummaryWith(String markdown) throws IOException {
-        summaryOpening = markdown;
+    /** Begins the summary with this from now on, in place of the campaign's verdict and findings. */
+    public void openSummaryWith(Markup opening) throws IOException {
+        summaryOpening = Optional.of(opening);
         writeSummary(triage(), untested().sentences());
     }
 
     private void writeSummary(Triage triage, List<String> gaps) throws IOException {
         Reports.replace(directory.resolve(Reports.SUMMARY),
-                CampaignSummary.markdown(campaign, summaryOpening, triage, retried, coverage, gaps));
+                new CampaignSummary(new Markup(), campaign, triage).markdown(summaryOpening, retried, coverage, gaps));
     }
 
     private void write() {

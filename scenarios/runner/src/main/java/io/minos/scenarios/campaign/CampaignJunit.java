@@ -1,8 +1,8 @@
 package io.minos.scenarios.campaign;
 
 import io.minos.reports.Reports;
+import io.minos.reports.document.Markup;
 import io.minos.reports.finding.Triage;
-import io.minos.reports.plot.Markup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

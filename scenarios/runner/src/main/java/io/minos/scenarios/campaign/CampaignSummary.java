@@ -2,117 +2,89 @@ package io.minos.scenarios.campaign;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.ApiCoverage;
-import io.minos.reports.CoverageText;
-import io.minos.reports.Summary;
+import io.minos.reports.CoverageSection;
+import io.minos.reports.Reports;
+import io.minos.reports.document.Markdown;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Table;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** {@code summary.md} of a campaign: the findings, the runs by scenario and target, and those that are not valid. */
-final class CampaignSummary {
-    /** More than anybody reads; {@value Campaign#FILE} has all. */
+/** Writes {@code summary.md} of a campaign: the findings, the runs by scenario and target, and those that failed. */
+record CampaignSummary(Markup page, CampaignState campaign, Triage triage) {
+    /** Nobody reads more, and {@value CampaignState#FILE} has all. */
     private static final int ROWS_MAX = 100;
 
-    private final CampaignState campaign;
-    private final StringBuilder out = new StringBuilder();
-
-    private CampaignSummary(CampaignState campaign) {
-        this.campaign = campaign;
-    }
-
-    /** @param coverage by target, of all its runs together */
-    static String markdown(CampaignState campaign, String opening, Triage triage, Set<String> retried,
-            Map<String, ApiCoverage> coverage, List<String> gaps) {
-        return new CampaignSummary(campaign).write(opening, triage, retried, coverage, gaps);
-    }
-
-    private String write(String opening, Triage triage, Set<String> retried, Map<String, ApiCoverage> coverage,
+    /**
+     * @param opening a hunt's verdict and findings, in place of the campaign's
+     * @param coverage by target, of all its runs together
+     */
+    String markdown(Optional<Markup> opening, Set<String> retried, Map<String, ApiCoverage> coverage,
             List<String> gaps) {
         List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
         String shard = campaign.shard().equals(Shard.WHOLE) ? "" : "; shard: " + campaign.shard();
-        if (opening.isEmpty()) {
-            line("# " + campaign.ending().text().toUpperCase(Locale.ROOT));
-            line("");
-            out.append(TriageText.markdown(triage));
-            campaign.acceptance().ifPresent(sentence -> line(sentence + "\n"));
-            line("**" + campaign.sentence() + ".** Suite: " + escaped(campaign.suite()) + shard);
+        if (opening.isPresent()) {
+            page.text(opening.get()).paragraph(campaign.sentence() + shard + ".");
         } else {
-            line(opening + campaign.sentence() + shard + ".");
+            TriageText.write(page.leaf("h1", campaign.ending()), triage);
+            page.paragraph(campaign.acceptance().orElse(""))
+                    .paragraph(Markup.strong(campaign.sentence() + "."), " Suite: " + campaign.suite() + shard);
         }
-        gaps.forEach(sentence -> line("\n" + escaped(sentence)));
+        gaps.forEach(page::paragraph);
         if (campaign.isHunt()) {
-            line("");
-            line("[hunt.html](hunt.html) has the findings, and what was never reached.");
+            page.paragraph(Markup.link("hunt.html", "hunt.html"), " has the findings, and what was never reached.");
         }
-        table(runs);
-        campaign.assurances().forEach(sentence -> line("\n" + escaped(sentence)));
-        skippedFaults(runs);
-        if (!retried.isEmpty()) {
-            line("\nRepeated after an undecided attempt: " + escaped(String.join(", ", retried)) + ".");
-        }
-        notValid(runs, triage);
-        coverage.forEach((target, table) -> {
-            heading("Coverage of all runs on " + escaped(target));
-            new CoverageText(table).markdown().forEach(this::line);
-        });
-        if (!campaign.unusable().isEmpty()) {
-            heading("Found and not counted: " + campaign.unusable().size());
-            campaign.unusable().forEach(each -> line("- " + escaped(each)));
-        }
-        return out.toString();
+        page.section("Runs", () -> matrix(runs));
+        campaign.assurances().forEach(page::paragraph);
+        page.section("Faults that were skipped", () -> page.list("", runs.stream()
+                .filter(run -> !run.skippedFaults().isEmpty())
+                .map(run -> run.scenario() + " on " + run.target() + ": " + run.skippedFaults()).distinct().toList()));
+        if (!retried.isEmpty()) page.paragraph("Repeated after an undecided attempt: ", String.join(", ", retried), ".");
+        notValid(runs);
+        coverage.forEach((target, table) ->
+                page.section("Coverage of all runs on " + target, new CoverageSection(page, table)::gaps));
+        return Markdown.of(page.section("Found and not counted: " + campaign.unusable().size(),
+                () -> page.list("", campaign.unusable())));
     }
 
-    private void table(List<CampaignRun> runs) {
+    private void matrix(List<CampaignRun> runs) {
         List<String> targets = runs.stream().map(CampaignRun::target).distinct().toList();
-        heading("Runs");
-        row("Scenario", targets.stream().map(CampaignSummary::escaped).toList());
-        row("---", targets.stream().map(target -> "---").toList());
-        by(runs, CampaignRun::scenario).forEach((scenario, all) ->
-                row(escaped(scenario), targets.stream().map(target -> counts(all.stream().filter(run -> run.target().equals(target)).toList())).toList()));
+        Table table = page.table("", "Scenario", targets.stream());
+        runs.stream().collect(Collectors.groupingBy(CampaignRun::scenario, LinkedHashMap::new, Collectors.toList()))
+                .forEach((scenario, all) -> table.row(scenario, targets.stream()
+                        .map(target -> counts(all.stream().filter(run -> run.target().equals(target))))));
     }
 
-    private void skippedFaults(List<CampaignRun> runs) {
-        List<String> lines = runs.stream().filter(run -> !run.skippedFaults().isEmpty())
-                .map(run -> "- " + escaped(run.scenario() + " on " + run.target() + ": " + run.skippedFaults()))
-                .distinct().toList();
-        if (!lines.isEmpty()) {
-            heading("Faults that were skipped");
-            lines.forEach(this::line);
-        }
+    private static Markup counts(Stream<CampaignRun> runs) {
+        var cell = new Markup();
+        var counts = runs.collect(Collectors.groupingBy(CampaignRun::ending, TreeMap::new, Collectors.counting()));
+        counts.descendingMap().forEach((ending, count) -> cell.text(ending == counts.lastKey() ? "" : ", ", count + " ",
+                ending == Ending.VALID ? ending.text() : Markup.strong(ending.text())));
+        return cell;
     }
 
-    private static String counts(List<CampaignRun> runs) {
-        return new TreeMap<>(by(runs, CampaignRun::ending)).descendingMap().entrySet().stream()
-                .map(each -> each.getValue().size() + " " + (each.getKey() == Ending.VALID ? "valid" : "**" + each.getKey().text() + "**")).collect(Collectors.joining(", "));
-    }
-
-    private void notValid(List<CampaignRun> runs, Triage triage) {
+    private void notValid(List<CampaignRun> runs) {
         Map<String, String> fresh = namesByRun(triage.fresh());
         Map<String, String> known = namesByRun(triage.known());
         Map<Boolean, List<CampaignRun>> byFolded = runs.stream().filter(run -> run.ending() != Ending.VALID)
                 .sorted(Comparator.comparing(CampaignRun::outcome).reversed()).collect(Collectors.partitioningBy(
                         run -> known.containsKey(run.name()) && !fresh.containsKey(run.name())
                                 && run.doubt().isEmpty()));
-        if (!byFolded.get(false).isEmpty()) {
-            heading("Not valid");
-            rows(byFolded.get(false),
-                    run -> fresh.containsKey(run.name()) ? "New: " + fresh.get(run.name()) + "." : run.reason());
-        }
-        if (!byFolded.get(true).isEmpty()) {
-            line("\n<details><summary>" + Quantity.of(byFolded.get(true).size(), "run")
-                    + " with only known findings</summary>\n");
-            rows(byFolded.get(true), run -> known.get(run.name()));
-            line("\n</details>");
-        }
+        page.section("Not valid", () -> rows(byFolded.get(false),
+                run -> fresh.containsKey(run.name()) ? "New: " + fresh.get(run.name()) + "." : run.reason()));
+        page.fold(Quantity.of(byFolded.get(true).size(), "run") + " with only known findings",
+                () -> rows(byFolded.get(true), run -> known.get(run.name())));
     }
 
     private static Map<String, String> namesByRun(List<Triage.Item> items) {
@@ -122,40 +94,9 @@ final class CampaignSummary {
     }
 
     private void rows(List<CampaignRun> runs, Function<CampaignRun, String> why) {
-        row("Ending", List.of("Run", "Why"));
-        row("---", List.of("---", "---"));
-        runs.stream().limit(ROWS_MAX)
-                .forEach(run -> row(run.ending().text(), List.of(link(run), escaped(why.apply(run)))));
-        if (runs.size() > ROWS_MAX) {
-            line("");
-            line((runs.size() - ROWS_MAX) + " more are in " + CampaignState.FILE + ".");
-        }
-    }
-
-    private static String link(CampaignRun run) {
-        return run.started().isEmpty() ? run.name() : "[" + run.name() + "](" + CampaignDirectory.RUNS + "/" + run.name() + "/report.html)";
-    }
-
-    /** In the order of their first ones. */
-    private static <K> Map<K, List<CampaignRun>> by(List<CampaignRun> runs, Function<CampaignRun, K> key) {
-        return runs.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
-    }
-
-    private static String escaped(String text) {
-        return Summary.escaped(text);
-    }
-
-    private void heading(String text) {
-        line("");
-        line("## " + text);
-        line("");
-    }
-
-    private void row(String first, List<String> others) {
-        line("| " + first + " | " + String.join(" | ", others) + " |");
-    }
-
-    private void line(String text) {
-        out.append(text).append('\n');
+        Table table = page.table("", "Ending", "Run", "Why");
+        runs.stream().limit(ROWS_MAX).forEach(run -> table.row(run.ending().text(), run.started().isEmpty() ? run.name()
+                : Markup.link(run.name(), CampaignDirectory.RUNS + "/" + run.name() + "/" + Reports.HTML), why.apply(run)));
+        if (runs.size() > ROWS_MAX) page.paragraph(runs.size() - ROWS_MAX, " more are in " + CampaignState.FILE + ".");
     }
 }

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.format.output.Secrets;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.ArrayList;
@@ -100,6 +100,6 @@ final class StartLine {
     /** Returns the store's last command; empty if it is a shell script, which tells a reader little. */
     synchronized String described() {
         return lastCommand.indexOf("-c") == 1 ? ""
-                : lastCommand.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+                : lastCommand.stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
     }
 }

@@ -2,12 +2,12 @@ package io.minos.scenarios.gate;
 
 import io.minos.format.Key;
 import io.minos.format.YamlOutput;
-import io.minos.reports.RunFacts;
+import io.minos.reports.document.Markup;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.gate.Doubt;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.Policy;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.os.terminal.PlainText;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ public final class PolicyText {
     /** Suggests waivers only for what the baseline does not accept. */
     public static String of(Draft draft, Baseline baseline) {
         var yaml = new PolicyText(draft.policy());
-        yaml.comment("Whether a release ships: " + RunFacts.launcher() + " gate THIS-FILE RUNS --candidate PROGRAM");
+        yaml.comment("Whether a release ships: " + NextCommands.launcher() + " gate THIS-FILE RUNS --candidate PROGRAM");
         draft.warnings().forEach(warning -> yaml.comment("Warning: " + PlainText.line(warning)));
         yaml.comment("Every field is optional, and every demand holds for one build of each target.");
         draft.candidates().forEach(build -> yaml.comment("To accept only the build of these runs, write "

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import io.minos.scenarios.hunt.draw.Feature;
@@ -46,7 +46,7 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
 
     private void states(String sentence) {
         page.open("section", "id", "states").leaf("h2", "States × actions");
-        page.leaf("p", sentence + " Each cell counts the times that a node was in the state when the fault struck it,"
+        page.paragraph(sentence + " Each cell counts the times that a node was in the state when the fault struck it,"
                 + " or when it was also in the other state. The counts come from the logs and histories of the runs"
                 + " with a verdict.");
         Map<Boolean, List<String>> actions = coverage.states().values().stream()
@@ -89,7 +89,7 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
     private void neverReached() {
         List<Feature> never = coverage.neverReached();
         page.open("section", "id", "never").leaf("h2", "Never reached");
-        page.leaf("p", (never.isEmpty() ? "Every feature that can be drawn was reached."
+        page.paragraph((never.isEmpty() ? "Every feature that can be drawn was reached."
                 : "The hunt says nothing about " + never.size() + " of the " + coverage.possible().size()
                         + " features that can be drawn.")
                 + " A feature counts in a run that is VALID or INVALID, a fault only if it took effect,"
@@ -133,7 +133,7 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
     private void matrix() {
         List<String> workloads = coverage.possible(Feature.WORKLOAD);
         page.open("section", "id", "matrix").leaf("h2", "Faults × workloads");
-        page.leaf("p", "Each cell counts the runs with a verdict in which the fault took effect under the workload. "
+        page.paragraph("Each cell counts the runs with a verdict in which the fault took effect under the workload. "
                 + "A dash marks a pair that was never reached; some pairs are never drawn.");
         openTable(workloads);
         for (String fault : coverage.possible(Feature.FAULT)) {

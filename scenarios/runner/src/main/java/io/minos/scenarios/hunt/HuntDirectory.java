@@ -274,7 +274,7 @@ final class HuntDirectory implements AutoCloseable {
         HuntLead lead = lead();
         HuntJson.write(directory.resolve(HuntJson.FILE), HuntJson.of(lead.hunt()));
         Reports.replace(directory.resolve(PAGE), HuntPage.of(lead));
-        campaign.openSummaryWith(lead.markdown());
+        campaign.openSummaryWith(HuntPage.summary(lead));
     }
 
     @Override

@@ -3,8 +3,6 @@ package io.minos.scenarios.hunt;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
-import io.minos.reports.Summary;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.NextCommands;
@@ -68,14 +66,14 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         String note = finding.item().note();
         String sentence = finding.sentence() + (note.isEmpty() ? "" : " " + note + (note.endsWith(".") ? "" : "."));
         String report = finding.firstRun().path() + "/" + Reports.HTML;
-        String id = RunFacts.quoted(finding.id());
+        String id = NextCommands.quoted(finding.id());
         if (accepted) {
             return new Point(label, sentence, report, "", "");
         } else if (finding.item().finding().knownBug() != null) {
             Baseline baseline = hunt.triage().baseline();
             return new Point(label, sentence, report, "Accept it, and give later hunts the same --baseline",
                     Launcher.command("accept ") + path("") + " --baseline "
-                            + RunFacts.quoted(baseline.given() ? baseline.file() : "baseline.yaml") + " --only " + id
+                            + NextCommands.quoted(baseline.given() ? baseline.file() : "baseline.yaml") + " --only " + id
                             + " --reason 'known bug'");
         }
         List<String> tried = hunt.directories(finding).stream().map(name -> HuntDirectory.FINDINGS + "/" + name)
@@ -124,7 +122,7 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
     }
 
     private String path(String inside) {
-        return RunFacts.quoted(directory.resolve(inside).toString());
+        return NextCommands.quoted(directory.resolve(inside).toString());
     }
 
     List<String> console() {
@@ -137,19 +135,5 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
             }
         }
         return lines;
-    }
-
-    String markdown() {
-        var text = new StringBuilder("# " + word() + "\n\n**" + Summary.escaped(verdict()) + "**\n\n");
-        for (Point point : points()) {
-            text.append("- ").append(point.label().isEmpty() ? "" : "[" + Summary.escaped(point.label()) + "]("
-                    + point.report() + "). " + Summary.escaped(point.sentence()) + " ");
-            text.append(point.command().isEmpty() ? "" : point.purpose() + ": " + Summary.code(point.command()));
-            text.append('\n');
-        }
-        text.append('\n');
-        Stream.concat(HuntText.caveats(hunt).stream(), hunt.triage().notes().stream())
-                .forEach(sentence -> text.append(Summary.escaped(sentence)).append("\n\n"));
-        return text.toString();
     }
 }

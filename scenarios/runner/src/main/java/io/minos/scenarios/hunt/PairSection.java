@@ -1,6 +1,6 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.hunt.draw.Condition;
 import java.util.List;
@@ -14,7 +14,7 @@ record PairSection(Markup page, PairCoverage coverage) {
         if (coverage.possible().isEmpty()) return;
         List<Condition> all = coverage.conditions();
         page.open("section", "id", "conditions").leaf("h2", "Pairs of conditions");
-        page.leaf("p", coverage.inWords().orElseThrow() + " Two conditions meet if the history and the logs of a run"
+        page.paragraph(coverage.inWords().orElseThrow() + " Two conditions meet if the history and the logs of a run"
                 + " with a verdict show both at the same time.");
         page.open("p", "class", "legend").leaf("span", "3", "class", "met").text(" met in three runs ")
                 .leaf("span", "×", "class", "never").text(" tried in vain ").leaf("span", "·").text(" not tried yet ")
@@ -30,7 +30,7 @@ record PairSection(Markup page, PairCoverage coverage) {
             page.close();
         }
         page.close().close().close();
-        if (!reasons.isEmpty()) page.leaf("p", "Why some pairs are impossible: " + String.join(" ", reasons), "class", "muted");
+        if (!reasons.isEmpty()) page.note("Why some pairs are impossible: " + String.join(" ", reasons));
         page.close();
     }
 

@@ -2,10 +2,10 @@ package io.minos.scenarios.hunt;
 
 import io.minos.checker.certificate.StoredCertificate;
 import io.minos.checker.measure.assertion.TestCommandsWorkload;
-import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Page;
 import io.minos.reports.finding.Triage;
-import io.minos.reports.plot.Markup;
 import io.minos.scenarios.campaign.Ending;
 import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.os.PrunedHistory;
@@ -54,12 +54,11 @@ final class RunPruning {
 
     /** The run's report links to its timeline, so a page in its place says where it went. */
     private static String noTimeline() {
-        Markup page = new Markup();
-        PageHead.write(page, "No timeline");
-        page.open("body").open("main").open("section").leaf("h2", "No timeline").open("p")
-                .text("The hunt deleted the history of this run to save space; --keep-histories keeps it. The ")
-                .leaf("a", "report", "href", Reports.HTML).text(" has the command that repeats the run.");
-        return page.close().close().close().close().close() + "\n";
+        var main = new Markup();
+        main.section("No timeline", () -> main.paragraph(
+                "The hunt deleted the history of this run to save space; --keep-histories keeps it. The ",
+                Markup.link("report", Reports.HTML), " has the command that repeats the run."));
+        return Page.html("No timeline", "", Markup.of("main", main));
     }
 
     private static boolean isExample(HuntedRun run, List<HuntedRun> others) {

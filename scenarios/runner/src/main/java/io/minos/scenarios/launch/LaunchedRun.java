@@ -5,7 +5,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.format.output.Secrets;
 import io.minos.nemesis.process.TiedProcess;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -30,7 +30,7 @@ public final class LaunchedRun {
     public static Judgement perform(String command, Path directory) throws IOException, InterruptedException {
         Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
         Path output = Files.createTempFile("minos-run-", ".log");
-        String line = "exec " + command + " --out=" + RunFacts.quoted(directory.toString());
+        String line = "exec " + command + " --out=" + NextCommands.quoted(directory.toString());
         var builder = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().putAll(Secrets.variables());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -7,7 +7,7 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.JavaCommand;
 import io.minos.nemesis.threads.Daemons;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.campaign.CampaignDirectory;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.installation.Launcher;
@@ -108,7 +108,7 @@ public final class RootlessRun {
     /** The run's command line is quoted for a shell, so a shell appends its words to those that start Java. */
     private static List<String> command(String line, String bypass, Path directory, ProgressLine progress) {
         String arguments = line.substring(Launcher.command("").length())
-                + " --out=" + RunFacts.quoted(directory.toString());
+                + " --out=" + NextCommands.quoted(directory.toString());
         List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
                 JavaCommand.PROGRAM));
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());

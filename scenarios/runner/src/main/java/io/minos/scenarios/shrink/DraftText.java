@@ -1,7 +1,6 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.reports.Summary;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markdown;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,23 +15,9 @@ final class DraftText {
 
     private DraftText() {}
 
-    static String code(String text) {
-        return Summary.code(text);
-    }
-
     /** Returns running text, or a code span if the tracker would act on something in it. */
     static String prose(String text) {
-        return ACTIVE.matcher(text).find() ? code(text) : Summary.escaped(text);
-    }
-
-    /** Returns a fenced block, whose fence is longer than any run of backticks in it. */
-    static String block(String language, String text) {
-        String plain = text.lines().map(Markup::visible).collect(Collectors.joining("\n"));
-        String fence = "```";
-        while (plain.contains(fence)) {
-            fence += "`";
-        }
-        return fence + language + "\n" + plain + "\n" + fence;
+        return ACTIVE.matcher(text).find() ? Markdown.code(text) : Markdown.escaped(text);
     }
 
     static String cut(String text, int length) {

@@ -14,6 +14,7 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
+import io.minos.reports.document.Markdown;
 import io.minos.reports.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
@@ -180,7 +181,7 @@ final class EventSequence {
         String[] says = call.says().split(" → ", -1);
         boolean splits = says.length == 2 && !says[0].startsWith("txn ["); // such a transaction has its results inside
         String sent = "Client " + DraftText.prose(call.process()) + " sends "
-                + DraftText.code(DraftText.cut(splits ? says[0] : call.says(), TEXT_MAX)) + request
+                + Markdown.code(DraftText.cut(splits ? says[0] : call.says(), TEXT_MAX)) + request
                 + (call.node().isEmpty() ? "" : " to " + DraftText.prose(call.node())) + ".";
         if (f.equals(F.WATCH)) {
             return sent;
@@ -189,7 +190,7 @@ final class EventSequence {
         String when = call.completedNanos() == null ? "" : " at " + Units.moment(call.completedNanos());
         String revision = call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision();
         return sent + switch (call.outcome()) {
-            case OK -> (splits ? " The response" + when + " is " + DraftText.code(DraftText.cut(says[1], TEXT_MAX))
+            case OK -> (splits ? " The response" + when + " is " + Markdown.code(DraftText.cut(says[1], TEXT_MAX))
                     : " It succeeds" + when) + revision + "." + valueOfKey(call);
             case FAIL -> " It fails" + when + error + ".";
             case INFO -> " It gets no definite response" + error + ", so it may or may not have taken effect.";
@@ -202,7 +203,7 @@ final class EventSequence {
         JsonNode kvs = run.events().completion(call.index()).map(Event::value).map(value -> value.get("kvs")).orElse(null);
         if (key == null || kvs == null || !call.says().endsWith(" keys")) return "";
         return kvs.valueStream().filter(kv -> kv.path("key").asText().equals(key)).findFirst()
-                .map(kv -> " Among them is " + DraftText.code(DraftText.cut(
+                .map(kv -> " Among them is " + Markdown.code(DraftText.cut(
                         escaped(key + "=" + kv.path("value").asText()), TEXT_MAX)) + ".").orElse("");
     }
 
@@ -211,14 +212,14 @@ final class EventSequence {
         String name = completion.error() == null ? "" : terms.error(completion.error());
         String text = Objects.requireNonNullElse(completion.errorText(), "");
         String both = text.contains(name) ? text : name.contains(text) ? name : name + ": " + text;
-        return both.isEmpty() ? "" : " with " + DraftText.code(DraftText.cut(both, TEXT_MAX));
+        return both.isEmpty() ? "" : " with " + Markdown.code(DraftText.cut(both, TEXT_MAX));
     }
 
     private String response(Event event) {
         JsonNode value = event.value();
         String from = event.node() == null ? "" : " from " + DraftText.prose(event.node());
         if (!event.f().equals(F.WATCH_RESPONSE) || value == null) {
-            return "A response arrives" + from + ": " + DraftText.code(DraftText.cut(String.valueOf(value), TEXT_MAX))
+            return "A response arrives" + from + ": " + Markdown.code(DraftText.cut(String.valueOf(value), TEXT_MAX))
                     + ".";
         }
         List<String> events = new ArrayList<>();
@@ -228,7 +229,7 @@ final class EventSequence {
                 + " (mod " + each.at("/kv/mod").asText() + ")"));
         String what = value.path("canceled").asBoolean() ? "a cancellation" : value.path("created").asBoolean()
                 ? "its confirmation" : events.isEmpty() ? "a progress notification"
-                : DraftText.code(DraftText.cut(escaped(String.join(", ", events)), TEXT_MAX));
+                : Markdown.code(DraftText.cut(escaped(String.join(", ", events)), TEXT_MAX));
         return "The watch receives " + what + from + ", " + terms.revision() + " " + value.path("revision").asLong()
                 + ".";
     }
@@ -289,7 +290,7 @@ final class EventSequence {
             fault.target().forEach(node -> addCrash(fault, node));
         } else if (fault.tookEffectNanos() != null) {
             words.hit(fault).ifPresent(hit -> steps.add(new Step(fault.effectNanos(), -1,
-                    "The fault takes effect: " + DraftText.code(hit) + ".")));
+                    "The fault takes effect: " + Markdown.code(hit) + ".")));
         }
         // A node is down until its process starts, which may be long after the heal has begun.
         List<Event> restarts = fault.target().stream().filter(any -> words.tellsOfRestart(fault))
@@ -347,7 +348,7 @@ final class EventSequence {
         words.hit(fault, node).ifPresent(hit -> run.events().index().exits(node).stream()
                 .filter(exit -> exit.nanos() >= fault.effectNanos() && exit.nanos() <= seenNanos)
                 .findFirst().ifPresent(exit -> steps.add(new Step(exit.nanos(), -1,
-                        DraftText.prose(node) + " crashes: " + DraftText.code(hit) + "."))));
+                        DraftText.prose(node) + " crashes: " + Markdown.code(hit) + "."))));
     }
 
     /** Adds a final read or comparison that shows that the damage lasts. */

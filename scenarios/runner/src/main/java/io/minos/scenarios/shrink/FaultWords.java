@@ -7,6 +7,7 @@ import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.history.index.RecordedFault.Observation;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.document.Markdown;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,7 @@ record FaultWords(EventIndex events) {
         String is = fault.target().size() > 1 ? " are " : " is ";
         boolean byLinks = namedLinks(fault).isPresent();
         if (byLinks && fault.kind().equals("partition")) {
-            return "The partition " + DraftText.code(namedLinks(fault).orElseThrow()) + " begins: no byte passes "
+            return "The partition " + Markdown.code(namedLinks(fault).orElseThrow()) + " begins: no byte passes "
                     + (fault.parameters().containsKey("links") ? "on these links." : "between these groups.");
         }
         String sentence = switch (byLinks ? "" : fault.kind()) {
@@ -46,12 +47,12 @@ record FaultWords(EventIndex events) {
         Optional<String> hit = hit(fault);
         if (hit.isPresent()) {
             return "From now on the system calls of " + who + " are traced"
-                    + (crashedAtCall(fault) || onlyRecords(fault) || fault.tookEffectNanos() != null ? "." : ", until this happens: " + DraftText.code(hit.get()) + ".");
+                    + (crashedAtCall(fault) || onlyRecords(fault) || fault.tookEffectNanos() != null ? "." : ", until this happens: " + Markdown.code(hit.get()) + ".");
         }
         String parameters = fault.parameters().entrySet().stream()
-                .map(parameter -> DraftText.code(parameter.getKey() + "=" + parameter.getValue()))
+                .map(parameter -> Markdown.code(parameter.getKey() + "=" + parameter.getValue()))
                 .collect(Collectors.joining(", "));
-        return "The fault " + DraftText.code(fault.kind()) + (parameters.isEmpty() ? "" : " (" + parameters + ")")
+        return "The fault " + Markdown.code(fault.kind()) + (parameters.isEmpty() ? "" : " (" + parameters + ")")
                 + " begins" + (byLinks || who.isEmpty() ? "" : ", with " + who + " as its target") + "."
                 + Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
                         .map(kind -> " " + DraftText.prose(kind.deed())).findFirst().orElse("");
@@ -69,7 +70,7 @@ record FaultWords(EventIndex events) {
                                 || (seen.what().equals("disk") && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)
                                         && !NO_LOSS.matcher(seen.detail()).lookingAt())))
                 .map(seen -> (seen.what().equals("moment") ? " Its timing: " : " The disk afterwards: ")
-                        + DraftText.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".")
+                        + Markdown.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".")
                                 .collect(Collectors.joining());
     }
 
@@ -118,9 +119,9 @@ record FaultWords(EventIndex events) {
             case "kill", "power-cut" -> who + is + "started again on the same data directory.";
             case "pause" -> who + is + "continued with SIGCONT.";
             case "partition", "partition-one-way", "client-partition" -> "The partition "
-                    + namedLinks(fault).map(DraftText::code).orElse("of " + who) + " ends.";
+                    + namedLinks(fault).map(Markdown::code).orElse("of " + who) + " ends.";
             case "disk-full" -> "The space on " + who + " is freed.";
-            default -> "The fault " + DraftText.code(fault.kind()) + (who.isEmpty() ? "" : " of " + who) + " ends.";
+            default -> "The fault " + Markdown.code(fault.kind()) + (who.isEmpty() ? "" : " of " + who) + " ends.";
         };
     }
 

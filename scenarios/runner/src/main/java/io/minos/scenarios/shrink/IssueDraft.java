@@ -18,6 +18,7 @@ import io.minos.checker.verdict.Violations;
 import io.minos.format.Quantities;
 import io.minos.reports.Caveats;
 import io.minos.reports.RunFacts;
+import io.minos.reports.document.Markdown;
 import io.minos.reports.finding.ClueText;
 import io.minos.reports.finding.CrashText;
 import io.minos.reports.finding.RunFindings;
@@ -25,7 +26,6 @@ import io.minos.reports.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.AnomalyText;
-import io.minos.reports.text.Demand;
 import io.minos.reports.text.NextCommands;
 import io.minos.reports.text.Sighting;
 import io.minos.reports.text.ViolationHeadline;
@@ -163,7 +163,7 @@ final class IssueDraft {
     }
 
     private static String duplicate(KnownBug bug) {
-        String link = bug.link().matches("https://[\\w./%-]+") ? "<" + bug.link() + ">" : DraftText.code(bug.link());
+        String link = bug.link().matches("https://[\\w./%-]+") ? "<" + bug.link() + ">" : Markdown.code(bug.link());
         String fix = bug.mendedIn().isEmpty() ? "for which Minos knows of no fix"
                 : "which is fixed in " + DraftText.prose(DraftText.list(bug.mendedIn()));
         return "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name())
@@ -197,7 +197,7 @@ final class IssueDraft {
         List<String> items = new ArrayList<>();
         items.add("Version: " + DraftText.prose(store())
                 + (run.fact(Provenance.SHA256).isEmpty()
-                        ? "" : ", SHA-256 " + DraftText.code(run.fact(Provenance.SHA256))));
+                        ? "" : ", SHA-256 " + Markdown.code(run.fact(Provenance.SHA256))));
         new Provenance(run.judgement().run()).upgradedTo()
                 .forEach(version -> items.add("Upgraded during the run to: " + DraftText.prose(version)));
         items.add("Cluster: " + Quantity.of(scenario.cluster().nodes(), "node")
@@ -213,7 +213,7 @@ final class IssueDraft {
         scenario.cluster().flags().forEach((name, value) -> settings.add(name + "=" + value));
         settings.removeIf(String::isEmpty);
         if (!settings.isEmpty()) {
-            items.add("Settings: " + settings.stream().map(DraftText::code).collect(Collectors.joining(", ")));
+            items.add("Settings: " + settings.stream().map(Markdown::code).collect(Collectors.joining(", ")));
         }
         items.add("Load: " + Quantity.of(scenario.concurrency(), "client") + ", "
                 + (scenario.rate() == Rate.MAX ? "as fast as they can"
@@ -229,7 +229,7 @@ final class IssueDraft {
         }
         startCommand().ifPresent(command -> add(scenario.cluster().nodes() == 1 ? "The node was started as follows:"
                 : "The first node was started as follows, and the others alike:",
-                DraftText.block("sh", command.replace(" --", " \\\n  --"))));
+                Markdown.fenced("sh", command.replace(" --", " \\\n  --"))));
     }
 
     /** A store that a scenario describes by commands has its command in the first line of its log. */
@@ -270,14 +270,14 @@ final class IssueDraft {
 
     private void verdict() {
         Anomaly anomaly = run.example();
-        add("## Expected", DraftText.prose(Demand.of(run.check(), anomaly)));
+        add("## Expected", DraftText.prose(ViolationHeadline.of(run.check(), anomaly).expected()));
         add("## Observed", DraftText.prose(sequence.withSteps(anomaly.summary())));
         List<String> explanation = Stream.concat(anomaly.steps().stream(), AnomalyText.caption(anomaly).stream())
                 .distinct()
                 .filter(step -> !sequence.repeats(step) && !anomaly.summary().contains(step))
                 .limit(EXPLANATIONS_MAX).map(step -> DraftText.cut(sequence.withSteps(step), 400)).toList();
         if (!explanation.isEmpty()) {
-            add(anomaly.calls().isEmpty() ? DraftText.block("text", String.join("\n", explanation))
+            add(anomaly.calls().isEmpty() ? Markdown.fenced("text", String.join("\n", explanation))
                     : explanation.stream().map(step -> "- " + DraftText.prose(step)).collect(Collectors.joining("\n")));
         }
         clues("", Clue.Topic.CRASH, Clue.Topic.FILES);
@@ -318,7 +318,7 @@ final class IssueDraft {
                         .iterator(), begins);
             }
         }).filter(report -> !report.isEmpty()).findFirst()
-                .ifPresent(report -> add("## The crash", DraftText.block("text", report)));
+                .ifPresent(report -> add("## The crash", Markdown.fenced("text", report)));
     }
 
     /** Returns the lines of one process from just before its crash on. The next process only repeats them. */
@@ -346,7 +346,7 @@ final class IssueDraft {
         add(clues.isEmpty() ? "" : heading);
         for (Clue clue : clues) {
             String lines = DraftText.lines(String.join("\n", ClueText.lines(clue, Units::moment)));
-            add(DraftText.prose(clue.sentence()), lines.isEmpty() ? "" : DraftText.block("text", lines));
+            add(DraftText.prose(clue.sentence()), lines.isEmpty() ? "" : Markdown.fenced("text", lines));
         }
     }
 
@@ -357,7 +357,7 @@ final class IssueDraft {
             String lines = entries.stream().map(LogEntry::quoted)
                     .filter(quoted -> !said.contains(quoted.lines().findFirst().orElse("")))
                     .collect(Collectors.joining("\n"));
-            if (!lines.isEmpty()) excerpts.add(DraftText.prose(node) + ":\n\n" + DraftText.block("text", lines));
+            if (!lines.isEmpty()) excerpts.add(DraftText.prose(node) + ":\n\n" + Markdown.fenced("text", lines));
         });
         if (!excerpts.isEmpty()) {
             List<String> compared = new ArrayList<>(List.of("the rest of the log"));
@@ -373,7 +373,7 @@ final class IssueDraft {
     private String memberIds(String excerpts) {
         List<String> ids = run.events().nodesById().entrySet().stream()
                 .filter(member -> excerpts.contains(member.getKey()))
-                .map(member -> DraftText.prose(member.getValue()) + " is " + DraftText.code(member.getKey())).sorted()
+                .map(member -> DraftText.prose(member.getValue()) + " is " + Markdown.code(member.getKey())).sorted()
                 .toList();
         return ids.isEmpty() ? "" : " In them, " + DraftText.list(ids) + ".";
     }
@@ -393,24 +393,24 @@ final class IssueDraft {
                 .orElse("");
         add("## How to reproduce", "Save this as `scenario.yaml`"
                 + (run.scenario().cluster().target().toString().contains(":") ? ", and adjust the path in `target`:" : ":"),
-                DraftText.block("yaml", ScenarioCopy.text(ScenarioCopy.besideState(run.scenario()))),
+                Markdown.fenced("yaml", ScenarioCopy.text(ScenarioCopy.besideState(run.scenario()))),
                 run.scenario().episodes().isEmpty() ? ""
                         : "The load runs throughout the episodes, and then for `duration`. One repetition may be enough.");
         run.scenario().age().state().ifPresent(state -> add("The nodes start on the files in `" + ScenarioCopy.STATE
                 + "`, which lies beside this draft. Attach it, and save it beside the scenario."));
         description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
                         + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
-                DraftText.block("yaml", text)));
-        add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"
+                Markdown.fenced("yaml", text)));
+        add(Markdown.fenced("sh", "minos " + mutant + "run scenario.yaml"
                         + NextCommands.of(run.judgement().run()).classPathOption()),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and names "
-                        + DraftText.code(run.finding().id())
+                        + Markdown.code(run.finding().id())
                         + ". Timing differs from run to run, so it may take several runs.");
         if (RunFindings.precedesCrash(run.judgement(), run.finding())) return;
         RunFacts.recover(run.directory(), run.judgement().run()).ifPresent(command -> add("The failing run has kept"
                 + " the files that the crash left, in `nodes/*.crashed` of its directory; attach them. This starts the"
                 + " store on a copy:",
-                DraftText.block("sh", command)));
+                Markdown.fenced("sh", command)));
     }
 }

@@ -6,7 +6,7 @@ import static io.minos.scenarios.hunt.FakeHuntRunner.violating;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.os.terminal.Brief;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page, the summary and the console open alike. {@code -Dshow=DIR} keeps the pages. */
 class HuntLeadTest extends HuntFixture {
-    private static final String MINOS = RunFacts.launcher();
+    private static final String MINOS = NextCommands.launcher();
 
     private void huntWithCommand(HuntLimits limits) throws Exception {
         console.clear();

@@ -1,6 +1,6 @@
 package io.minos.scenarios.installation;
 
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import java.util.Optional;
 
 /** What {@code ./minos} told this JVM, and how it is told the same again. */
@@ -19,6 +19,6 @@ public final class Launcher {
 
     /** The beginning of a command line: {@code ./minos run}. */
     public static String command(String verb) {
-        return RunFacts.launcher() + " " + mutant().map(id -> "--mutant " + id + " ").orElse("") + verb;
+        return NextCommands.launcher() + " " + mutant().map(id -> "--mutant " + id + " ").orElse("") + verb;
     }
 }

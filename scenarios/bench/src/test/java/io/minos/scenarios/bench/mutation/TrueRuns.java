@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.mutation;
 
 import io.minos.nemesis.process.JavaCommand;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.common.CommandLineEnvironment;
 import io.minos.scenarios.cluster.maelstrom.Weather;
 import io.minos.scenarios.launch.MaelstromFront;
@@ -58,9 +58,9 @@ final class TrueRuns {
     static Map<String, LongFunction<RunSeries.Part>> planned(Path directory) throws IOException {
         Map<String, LongFunction<RunSeries.Part>> runs = new LinkedHashMap<>();
         Path example = Path.of("../../examples/http-store").toAbsolutePath().normalize();
-        String adapter = Stream.of("start: python3 " + RunFacts.quoted(example.resolve("store.py").toString())
+        String adapter = Stream.of("start: python3 " + NextCommands.quoted(example.resolve("store.py").toString())
                         + " --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}",
-                "adapter: python3 " + RunFacts.quoted(example.resolve("adapter.py").toString()) + " {host} {port}")
+                "adapter: python3 " + NextCommands.quoted(example.resolve("adapter.py").toString()) + " {host} {port}")
                 .collect(Collectors.joining("\n  ", "cluster:\n  ", "\n"));
         for (boolean timeouts : new boolean[] {false, true}) {
             String suffix = timeouts ? ", paused" : "";
@@ -92,7 +92,7 @@ final class TrueRuns {
 
     private static LongFunction<RunSeries.Part> maelstrom(String workload, boolean partitions) {
         String program = JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+                "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
         var nodes = new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
                 MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
                 MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0));

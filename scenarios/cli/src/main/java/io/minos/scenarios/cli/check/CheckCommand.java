@@ -26,8 +26,8 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
 import io.minos.reports.finding.Baseline;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.common.BaselineOption;
 import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.installation.Launcher;
@@ -433,7 +433,7 @@ public final class CheckCommand extends StoreCommand {
             arguments.subList(place, place + 2).clear();
         }
         arguments.removeIf(argument -> argument.startsWith("--out="));
-        return Launcher.command("") + arguments.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+        return Launcher.command("") + arguments.stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
     }
 
     private boolean printsProse() {

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.maelstrom;
 
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.check.SubjectOptions;
 import io.minos.scenarios.cli.common.RateConverter;
 import io.minos.scenarios.cli.common.Subcommand;
@@ -207,6 +207,6 @@ public final class MaelstromCommand extends Subcommand {
         words.addAll(List.of("--seed", Long.toString(seed)));
         if (likeOptions) words.add("--");
         if (likeOptions || command.getCommand() instanceof MaelstromTestCommand) words.addAll(positionals);
-        return Launcher.command("") + words.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+        return Launcher.command("") + words.stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
     }
 }

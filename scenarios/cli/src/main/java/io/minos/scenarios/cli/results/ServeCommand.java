@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli.results;
 
-import io.minos.reports.RunFacts;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.ReportServer;
 import io.minos.reports.serve.shelf.Contents;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.launch.console.LauncherProcess;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -44,7 +44,7 @@ public final class ServeCommand extends Subcommand {
             throw new ScenarioException("--port " + port + " is not a port; give a number from 0 to " + PORT_MAX);
         }
         if (!Files.isDirectory(directory)) {
-            throw new ScenarioException("there is no directory " + directory + "; " + RunFacts.launcher() + " run makes the first run in runs");
+            throw new ScenarioException("there is no directory " + directory + "; " + NextCommands.launcher() + " run makes the first run in runs");
         }
         Thread ending = new Thread(() -> Runtime.getRuntime().halt(LauncherProcess.exitCode(0)), "ending"); // a signal is how it is meant to end
         try (ReportServer server = started()) {

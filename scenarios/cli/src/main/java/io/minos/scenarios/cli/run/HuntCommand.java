@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.run;
 
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.campaign.Shard;
 import io.minos.scenarios.cli.common.BaselineOption;
 import io.minos.scenarios.cli.common.HoldFlag;
@@ -158,7 +158,7 @@ public final class HuntCommand extends StoreCommand {
             drawn.extend(CampaignRuns.directory(Path.of(given.toAbsolutePath().normalize() + ".previous"), part));
         }
         drawn.continuedBy(withoutLimits().with("--shard", shard == null ? null : part).with("--out", given).toString());
-        String resumption = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
+        String resumption = (out != null ? "" : "with --out " + NextCommands.quoted(given.toString()) + ", ")
                 + "the same command resumes where it stopped";
         return drawn.hunt(CampaignRuns.directory(given, part), part,
                 seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, resumption, terminal());

@@ -7,7 +7,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
 import io.minos.reports.finding.RunFinding;
 import io.minos.reports.finding.RunFindings;
 import io.minos.reports.finding.Triage;
@@ -189,11 +188,11 @@ public final class ShrinkRunCommand extends StoreCommand {
 
     private Subject byFinding(Judgement judgement) {
         List<RunFinding> all = Triage.of(judgement).all().stream().map(Triage.Item::finding).toList();
-        String ids = all.stream().map(each -> RunFacts.quoted(each.id())).collect(Collectors.joining(", "));
+        String ids = all.stream().map(each -> NextCommands.quoted(each.id())).collect(Collectors.joining(", "));
         String id = all.stream().filter(this::isWanted)
                 .min(Comparator.comparing(each -> !each.id().equals(finding)))
                 .orElseThrow(() -> new ScenarioException(run + " has no finding " + finding + "; it has " + ids)).id();
-        return new Subject(id, "--finding " + RunFacts.quoted(id),
+        return new Subject(id, "--finding " + NextCommands.quoted(id),
                 all.size() > 1 ? List.of("--finding chooses among the run's findings: " + ids) : List.of(),
                 scenario -> Shrinking.ofFinding(run, id, scenario));
     }
@@ -213,8 +212,8 @@ public final class ShrinkRunCommand extends StoreCommand {
         if (!symptom.message().isEmpty()) {
             notes.add("only crashes with this message count (--matching): " + symptom.message());
         }
-        return new Subject(name, "--fingerprint " + RunFacts.quoted(name)
-                + (symptom.message().isEmpty() ? "" : " --matching " + RunFacts.quoted(symptom.message())), notes,
+        return new Subject(name, "--fingerprint " + NextCommands.quoted(name)
+                + (symptom.message().isEmpty() ? "" : " --matching " + NextCommands.quoted(symptom.message())), notes,
                 scenario -> Shrinking.of(run, symptom, scenario));
     }
 
@@ -287,7 +286,7 @@ public final class ShrinkRunCommand extends StoreCommand {
     private Optional<String> continuation(ShrinkResult result, Subject subject) {
         return !result.repeated() || result.finished() || result.failure().isPresent() ? Optional.empty()
                 : Optional.of(NextCommands.withClassPath(classpath).line("shrink", result.failingRun()) + " "
-                        + subject.options() + " --time-limit " + RunFacts.quoted(timeLimit));
+                        + subject.options() + " --time-limit " + NextCommands.quoted(timeLimit));
     }
 
     private void conclude(ShrinkResult result, Subject subject, Brief brief) {

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.minos.reports.text.Resources;
+import io.minos.reports.document.Resources;
 import io.minos.scenarios.cli.common.FileFormat;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.cluster.ContainerStart;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.sim;
 
 import io.minos.nemesis.threads.Deadline;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.Destination;
@@ -84,7 +84,7 @@ final class ShrinkCommand extends Subcommand {
         if (output != null) {
             Files.writeString(output, file);
         }
-        terminal.println("replay " + Launcher.command("sim ") + Optional.ofNullable(output).map(path -> RunFacts.quoted(path.toString())).orElse("FILE") + " --seed " + smallest.seed());
+        terminal.println("replay " + Launcher.command("sim ") + Optional.ofNullable(output).map(path -> NextCommands.quoted(path.toString())).orElse("FILE") + " --seed " + smallest.seed());
         terminal.println("SEED=" + smallest.seed());
     }
 }

@@ -3,7 +3,7 @@ package io.minos.scenarios.cluster.program;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.nemesis.threads.Daemons;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.maelstrom.Message;
 import io.minos.scenarios.scenario.section.ClusterTrait;
@@ -105,12 +105,12 @@ final class Adapters implements Closeable {
         List<String> words = programs.traits().contains(ClusterTrait.EMBEDDED) ? EmbeddedRelay.client(address)
                 : programs.ofRole(name, "adapter").orElse(programs.adapter())
                         .filled(NodeValues.ofAdapter(node, address, settings));
-        return "(cd " + RunFacts.quoted(programs.directory().toString()) + " && printf '%s\\n' " + quoted(messages)
+        return "(cd " + NextCommands.quoted(programs.directory().toString()) + " && printf '%s\\n' " + quoted(messages)
                 + " | " + quoted(words) + ")";
     }
 
     private static String quoted(List<String> words) {
-        return words.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
+        return words.stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
     }
 
     void giveBack(InetSocketAddress entrance, Adapter adapter) {

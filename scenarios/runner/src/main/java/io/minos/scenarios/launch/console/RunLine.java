@@ -1,6 +1,6 @@
 package io.minos.scenarios.launch.console;
 
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.installation.Launcher;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public final class RunLine {
     /** @param word null: it was not given */
     public RunLine argument(@Nullable String word) {
         if (word != null) {
-            text.append(' ').append(RunFacts.quoted(word));
+            text.append(' ').append(NextCommands.quoted(word));
         }
         return this;
     }
@@ -30,7 +30,7 @@ public final class RunLine {
     /** @param value null: the option was not given */
     public RunLine with(String option, @Nullable Object value) {
         if (value != null) {
-            text.append(' ').append(option).append(' ').append(RunFacts.quoted(value.toString()));
+            text.append(' ').append(option).append(' ').append(NextCommands.quoted(value.toString()));
         }
         return this;
     }

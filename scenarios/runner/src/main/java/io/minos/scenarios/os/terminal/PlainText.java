@@ -1,7 +1,7 @@
 package io.minos.scenarios.os.terminal;
 
 import io.minos.format.output.Secrets;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.threads.Daemons;
 import io.minos.nemesis.threads.Waits;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.os.terminal.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ public final class Hold implements AutoCloseable {
         option.console.println("Minos stops the nodes at "
                 + LocalTime.now().plus(option.time()).truncatedTo(ChronoUnit.SECONDS) + ". To release them sooner, "
                 + key + "run");
-        option.console.println("  rm " + RunFacts.quoted(file.toString()));
+        option.console.println("  rm " + NextCommands.quoted(file.toString()));
         option.console.flush();
     }
 

@@ -12,9 +12,9 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.operation.Operation.FinalRead;
-import io.minos.reports.RunFacts;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.RunFindings;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cluster.node.HeldNodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public record HoldNotice(Judgement judgement, History history, HeldNodes nodes, 
         lines.add("");
         showing.ifPresent(operation -> lines.add(row("request", operation.describe())));
         anomaly.flatMap(found -> command(found, showing)).ifPresent(command ->
-                lines.add(row("send", enter.isEmpty() ? command : enter + " sh -c " + RunFacts.quoted(command))));
+                lines.add(row("send", enter.isEmpty() ? command : enter + " sh -c " + NextCommands.quoted(command))));
         lines.add(row("faults", faults()));
         anomaly.map(this::cautions).orElse(List.of()).forEach(caution -> lines.add(row("caution", caution)));
         report.ifPresent(file -> lines.add(row("report", file.toAbsolutePath().normalize().toString())));

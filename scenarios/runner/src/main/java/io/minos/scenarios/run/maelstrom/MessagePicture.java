@@ -2,7 +2,7 @@ package io.minos.scenarios.run.maelstrom;
 
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.cluster.maelstrom.Traffic.Letter;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.scenario.catalogue;
 
 import io.minos.format.Typos;
-import io.minos.reports.text.Resources;
+import io.minos.reports.document.Resources;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;

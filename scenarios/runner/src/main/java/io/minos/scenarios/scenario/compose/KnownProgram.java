@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario.compose;
 
-import io.minos.reports.text.Resources;
+import io.minos.reports.document.Resources;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.minos.scenarios.launch.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.process.Shell;
-import io.minos.reports.text.Resources;
+import io.minos.reports.document.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -24,7 +24,7 @@ import io.minos.etcd.api.StatusResponse;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Operators;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
@@ -103,10 +103,10 @@ public class EtcdNodes implements StoreNodes {
         String get = "etcdctl --endpoints " + url(address) + " get ";
         if (certificates.isPresent()) return Optional.empty(); // The clients' keys exist only in memory.
         if (read.asked() instanceof Action.Read one) {
-            return Optional.of(get + RunFacts.quoted(one.key()) + (one.serializable() ? " --consistency s" : ""));
+            return Optional.of(get + NextCommands.quoted(one.key()) + (one.serializable() ? " --consistency s" : ""));
         }
         return read.asked() instanceof Action.Range range ? Optional.of(get + "--prefix "
-                + RunFacts.quoted(range.prefix()) + (range.serializable() ? " --consistency s" : "")) : Optional.empty();
+                + NextCommands.quoted(range.prefix()) + (range.serializable() ? " --consistency s" : "")) : Optional.empty();
     }
 
     /** etcd knows users by their certificates only over TLS, and not through its gateway. */

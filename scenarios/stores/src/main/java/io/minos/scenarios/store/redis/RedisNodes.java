@@ -5,7 +5,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.threads.Daemons;
-import io.minos.reports.RunFacts;
+import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -56,7 +56,7 @@ final class RedisNodes implements StoreNodes {
     public Optional<String> shellCommand(String node, InetSocketAddress address, Operation read) {
         return Optional.of(read.asked()).filter(asked -> asked instanceof Action.Read || asked instanceof Action.Range)
                 .map(asked -> "redis-cli -h " + address.getAddress().getHostAddress() + " -p " + address.getPort() + " "
-                        + Commands.of(asked).get(0).stream().map(word -> RunFacts.quoted(word.replace('\n', ' ')))
+                        + Commands.of(asked).get(0).stream().map(word -> NextCommands.quoted(word.replace('\n', ' ')))
                                 .collect(Collectors.joining(" ")));
     }
 

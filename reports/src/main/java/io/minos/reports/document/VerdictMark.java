@@ -1,15 +1,14 @@
-package io.minos.reports;
+package io.minos.reports.document;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.plot.Markup;
 import java.util.Locale;
 
 /** A verdict on the page: its name beside a glyph of its own, in a shape and a colour of its own. */
 public final class VerdictMark {
     private VerdictMark() {}
 
-    public static void badge(Markup page, Verdict verdict) {
-        page.leaf("span", glyph(verdict) + " " + verdict, "class", "badge " + css(verdict));
+    public static Markup badge(Verdict verdict) {
+        return Markup.of("span", glyph(verdict) + " " + verdict, "class", "badge " + css(verdict));
     }
 
     public static String glyph(Verdict verdict) {

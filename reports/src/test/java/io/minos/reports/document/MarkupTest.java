@@ -1,4 +1,4 @@
-package io.minos.reports.plot;
+package io.minos.reports.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,25 +1,21 @@
-package io.minos.reports.episode;
+package io.minos.reports;
 
 import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
-import io.minos.reports.plot.Markup;
+import io.minos.reports.document.Markup;
+import io.minos.reports.document.Table;
 import io.minos.reports.plot.Units;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Lists the episodes of a run, each with its faults and signs in the order in which they came. */
-public record EpisodesSection(Markup page, Judgement judgement) {
-    public void write() {
-        page.open("div", "class", "scroll").open("table").open("thead").open("tr");
-        Stream.of("#", "Episode", "What happened", "Outcome").forEach(title -> page.leaf("th", title, "scope", "col"));
-        page.close().close().open("tbody");
+record EpisodesSection(Markup page, Judgement judgement) {
+    void write() {
+        Table table = page.table("", "#", "Episode", "What happened", "Outcome");
         for (PlayedEpisode episode : PlayedEpisode.in(judgement.run())) {
-            page.open("tr").leaf("td", episode.number()).open("td").leaf("strong", episode.name()).close();
-            page.open("td").open("ul", "class", "evidence");
-            events(episode).forEach(event -> page.leaf("li", Units.moment(event.getKey()) + ": " + event.getValue()));
-            page.close().close().leaf("td", outcome(episode)).close();
+            table.row(episode.number(), Markup.strong(episode.name()), new Markup().list("evidence", events(episode)
+                    .map(event -> Units.moment(event.getKey()) + ": " + event.getValue()).toList()), outcome(episode));
         }
-        page.close().close().close();
     }
 
     private Stream<Map.Entry<Long, String>> events(PlayedEpisode episode) {

@@ -1,4 +1,4 @@
-package io.minos.reports.text;
+package io.minos.reports.document;
 
 import java.io.IOException;
 import java.io.InputStream;
