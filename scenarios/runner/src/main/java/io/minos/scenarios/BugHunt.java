@@ -9,7 +9,8 @@ import io.minos.scenarios.launch.DrawnRuns;
 import io.minos.scenarios.launch.RunEnvironment;
 import io.minos.scenarios.os.terminal.PlainText;
 import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,7 +41,7 @@ public final class BugHunt {
     private final Optional<String> file;
     private final List<String> targets;
     private final Map<String, String> parameters = new TreeMap<>();
-    private Optional<Hosts> hosts = Optional.empty();
+    private @Nullable String hosts;
     private Optional<Duration> time = Optional.empty();
     private @Nullable Integer runs;
     private @Nullable Long seed;
@@ -103,7 +104,8 @@ public final class BugHunt {
 
     /** Says where the nodes run, as {@code --hosts} does: for example {@code namespaces}. */
     public BugHunt hosts(String where) {
-        hosts = Optional.of(Hosts.parse("hosts", where));
+        Hosts.parse("hosts", where);
+        hosts = where;
         return this;
     }
 
@@ -140,7 +142,7 @@ public final class BugHunt {
     public Verdict run(Path directory) throws IOException, InterruptedException {
         HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false)
                 .withKeepHistories(keepHistories);
-        return DrawnRuns.of(environment, file, targets, Overrides.none().on(hosts).setting(parameters), false, false)
+        return DrawnRuns.of(environment, file, targets, RunOptions.NONE.with(RunOption.HOSTS, hosts).setting(parameters))
                 .jobs(jobs)
                 .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output)
                 .withoutAccepted();

@@ -2,13 +2,14 @@ package io.minos.scenarios;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.format.Quantities;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.Triage;
 import io.minos.scenarios.gate.baseline.BaselineFile;
 import io.minos.scenarios.launch.RunEnvironment;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.os.terminal.PlainText;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,14 +30,15 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ScenarioRun {
-    private final RunRequest request = new RunRequest(new RunEnvironment() {
+    private final RunEnvironment environment = new RunEnvironment() {
         @Override
         public Baseline baseline() {
             return baseline;
         }
-    });
+    };
     private final String scenario;
     private final Map<String, String> parameters = new TreeMap<>();
+    private RunOptions options = RunOptions.NONE;
     private @Nullable Long seed;
     private Baseline baseline = Baseline.NONE;
     private PrintWriter output = new PrintWriter(Writer.nullWriter());
@@ -52,24 +54,25 @@ public final class ScenarioRun {
 
     /** Sets the store, as {@code --target} names it. */
     public ScenarioRun target(String target) {
-        request.target(target);
-        return this;
+        return with(RunOption.TARGET, target);
     }
 
     public ScenarioRun nodes(int nodes) {
-        request.nodes(nodes);
-        return this;
+        return with(RunOption.NODES, nodes);
     }
 
     /** Replaces the scenario's workloads by these kinds, with their defaults. */
     public ScenarioRun workloads(String... kinds) {
-        request.workloads(List.of(kinds));
-        return this;
+        return with(RunOption.WORKLOAD, List.of(kinds));
     }
 
     /** Sets the duration of the load, to which the schedule of faults is scaled. */
     public ScenarioRun timeLimit(Duration load) {
-        request.timeLimit(Quantities.duration(load));
+        return with(RunOption.TIME_LIMIT, load);
+    }
+
+    private ScenarioRun with(RunOption option, Object value) {
+        options = options.with(option, value);
         return this;
     }
 
@@ -81,8 +84,7 @@ public final class ScenarioRun {
 
     /** Says where the nodes run, as {@code --hosts} does: for example {@code namespaces}. */
     public ScenarioRun hosts(String where) {
-        request.hosts(where);
-        return this;
+        return with(RunOption.HOSTS, where);
     }
 
     /** Sets a parameter of the scenario or a setting of the store, as {@code --set} does. */
@@ -116,8 +118,8 @@ public final class ScenarioRun {
      * @throws InterruptedException if this thread is interrupted; the nodes are stopped first
      */
     public Judgement run(Path directory) throws IOException, InterruptedException {
-        request.set(parameters);
-        return request.perform(scenario, seed != null ? seed : request.defaultSeed(scenario), directory, output);
+        var planner = new RunPlanner(environment, options.setting(parameters));
+        return planner.perform(scenario, seed != null ? seed : planner.defaultSeed(scenario), directory, output);
     }
 
     /** Returns the verdict of a run without the findings that its {@link #baseline} accepts. */

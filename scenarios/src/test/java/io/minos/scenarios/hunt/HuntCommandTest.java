@@ -11,7 +11,7 @@ import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.common.CommandLineEnvironment;
 import io.minos.scenarios.launch.DrawnRuns;
 import io.minos.scenarios.launch.IoPointLearning;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -90,7 +90,7 @@ class HuntCommandTest {
         Path file = Files.writeString(directory.resolve("store.yaml"),
                 "name: mine\ncluster:\n  start: " + start + "\n  adapter: sh adapter.sh\nworkloads: [{kind: register}]\n");
         HuntSubject described = DrawnRuns.of(CommandLineEnvironment.INSTANCE, Optional.of(file.toString()), List.of(),
-                Overrides.none(), false, false).described();
+                RunOptions.NONE).described();
         Map<String, String> digests = new HashMap<>(described.digests());
         digests.put("all", described.sha256());
         return digests;
@@ -118,7 +118,7 @@ class HuntCommandTest {
 
         // This theme has the shortest load.
         DrawnRuns runs = DrawnRuns.of(CommandLineEnvironment.INSTANCE, Optional.of(oneNode.toString()), List.of(),
-                Overrides.none(), false, false);
+                RunOptions.NONE);
         long seed = LongStream.range(1, 100).filter(one -> runs.theme(one).equals("contention")).findFirst().orElseThrow();
         Path scenario = out.resolve("runs/hunt-" + seed + "/scenario.yaml");
         int exit = minos("hunt", oneNode, "--runs", 1, "--seed", seed, "--shrink", "0s", "--out", out);

@@ -9,7 +9,7 @@ import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.cli.common.CommandLineEnvironment;
 import io.minos.scenarios.cluster.capacity.ClusterFootprint;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.scenario.section.StorePace;
 import java.io.IOException;
@@ -99,7 +99,7 @@ class FirstRunTest {
         Path run = directory.resolve("run");
 
         try (var footprint = new ClusterFootprint(run)) {
-            IoPointLearning.perform(CommandLineEnvironment.INSTANCE, Catalogue.find(file.toString(), Overrides.none()), run,
+            IoPointLearning.perform(CommandLineEnvironment.INSTANCE, Catalogue.find(file.toString(), RunOptions.NONE), run,
                     Optional.of(footprint));
 
             assertThat(footprint.objection().orElse("")).matches(objection);

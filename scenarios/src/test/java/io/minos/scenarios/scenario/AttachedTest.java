@@ -7,7 +7,6 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.plan.Plan;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +21,7 @@ class AttachedTest {
             """);
 
     private static Scenario on(String hosts) {
-        return Overrides.none().on(Optional.of(Hosts.parse("--hosts", hosts))).apply(THEIRS);
+        return new Overrides(RunOptions.NONE.with(RunOption.HOSTS, hosts)).apply(THEIRS);
     }
 
     private static Plan attached(Scenario scenario) {

@@ -14,7 +14,7 @@ import io.minos.scenarios.campaign.SuiteRun;
 import io.minos.scenarios.campaign.Suites;
 import io.minos.scenarios.gate.baseline.BaselineFile;
 import io.minos.scenarios.launch.CampaignRuns;
-import io.minos.scenarios.launch.RunSeries;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,8 +64,8 @@ class CampaignCommandTest {
         private static final long serialVersionUID = 1;
     }
 
-    private RunSeries.Part fake(SuiteRun run) {
-        return new RunSeries.Part() {
+    private PlannedRun fake(SuiteRun run) {
+        return new PlannedRun() {
             @Override
             public String name() {
                 return run.name();
@@ -130,7 +130,7 @@ class CampaignCommandTest {
         suite = Suites.of(directory, "scenarios: [smoke, kills, storm]", "seeds: 1..2");
         var pair = new CyclicBarrier(2);
         Set<String> running = ConcurrentHashMap.newKeySet();
-        Function<SuiteRun, RunSeries.Part> planned = run -> new RunSeries.Part() {
+        Function<SuiteRun, PlannedRun> planned = run -> new PlannedRun() {
             @Override
             public String name() {
                 return run.name();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.scenarios.cli.common.CommandLineEnvironment;
-import io.minos.scenarios.launch.RunSeries;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.launch.RunsInTurn;
 import io.minos.scenarios.scenario.SeedRange;
 import java.io.IOException;
@@ -122,10 +122,10 @@ class CompareCommandTest {
 
     @Test
     void both_targets_are_run_in_turn_with_the_same_seeds() {
-        List<RunSeries.Part> runs = new RunsInTurn(List.of("reference", "reference"), List.of("smoke"), SeedRange.parse("1..3"), null)
+        List<PlannedRun> runs = new RunsInTurn(List.of("reference", "reference"), List.of("smoke"), SeedRange.parse("1..3"), null)
                 .planned(CommandLineEnvironment.INSTANCE);
 
-        assertThat(runs).extracting(RunSeries.Part::name).containsExactly("a/smoke-1", "b/smoke-1", "b/smoke-2", "a/smoke-2", "a/smoke-3", "b/smoke-3");
+        assertThat(runs).extracting(PlannedRun::name).containsExactly("a/smoke-1", "b/smoke-1", "b/smoke-2", "a/smoke-2", "a/smoke-3", "b/smoke-3");
     }
 
     @Test

@@ -2,14 +2,14 @@ package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,10 +61,9 @@ class RehearsalTest {
     void no_node_starts_on_the_hosts_of_the_existing_cluster() throws IOException {
         Path file = Files.writeString(directory.resolve("own.yaml"),
                 "{name: own, workloads: [{kind: register}], cluster: {attach: '127.0.0.1:1', hosts: {n1: env}}}");
-        var rehearsal = new Overrides(Optional.of("reference"), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty());
+        var rehearsal = RunOptions.NONE.with(RunOption.TARGET, "reference");
 
         assertThat(Catalogue.find(file.toString(), rehearsal).cluster().hosts()).isEmpty();
-        assertThat(Catalogue.find(file.toString(), Overrides.none()).cluster().hosts()).isPresent();
+        assertThat(Catalogue.find(file.toString(), RunOptions.NONE).cluster().hosts()).isPresent();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.launch.RunSeries;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,8 +54,8 @@ class TopLevelReportsTest extends GateFixture {
         List<List<String>> meanwhile = new ArrayList<>();
         Runnable look = () -> meanwhile.add(tests());
 
-        series(false, new RunSeries.Renamed("kills-1", part("kills", 1, Verdict.VALID), look),
-                new RunSeries.Renamed("kills-2", part("kills", 2, Verdict.VALID), look));
+        series(false, lookingAfter(part("kills", 1, Verdict.VALID), look),
+                lookingAfter(part("kills", 2, Verdict.VALID), look));
 
         assertThat(meanwhile).containsExactly(List.of("kills run 1: error", "kills run 2: error"),
                 List.of("kills run 1", "kills run 2: error"));
@@ -131,7 +132,7 @@ class TopLevelReportsTest extends GateFixture {
         return "--out=" + directory.resolve("out");
     }
 
-    private int series(boolean failFast, RunSeries.Part... parts) {
+    private int series(boolean failFast, PlannedRun... parts) {
         var console = new StringWriter();
         int code = RunSeries.run(List.of(parts), directory.resolve("out"), Optional.empty(), failFast,
                 new PrintWriter(console));
@@ -139,8 +140,8 @@ class TopLevelReportsTest extends GateFixture {
         return code;
     }
 
-    private RunSeries.Part part(String scenario, long seed, Verdict verdict) {
-        return new RunSeries.Part() {
+    private PlannedRun part(String scenario, long seed, Verdict verdict) {
+        return new PlannedRun() {
             @Override
             public String name() {
                 return scenario + "-" + seed;
@@ -175,5 +176,13 @@ class TopLevelReportsTest extends GateFixture {
         } catch (IOException | SAXException | ParserConfigurationException e) {
             throw new AssertionError(e);
         }
+    }
+
+    private static PlannedRun lookingAfter(PlannedRun run, Runnable look) {
+        return run.performedAs(run.name(), (place, terminal) -> {
+            Judgement judgement = run.perform(place, terminal);
+            look.run();
+            return judgement;
+        });
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.launch.RunSeries;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,7 +84,7 @@ class TrueReportsTest {
         execute("recheck", run.toString());
         Judgement invalid = JudgementFile.read(run.resolve(Reports.RESULT));
         List<Path> begun = new ArrayList<>();
-        RunSeries.Part part = new RunSeries.Part() {
+        PlannedRun part = new PlannedRun() {
             @Override
             public String name() {
                 return "s";

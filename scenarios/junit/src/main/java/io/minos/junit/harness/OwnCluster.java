@@ -25,14 +25,15 @@ import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.gate.baseline.BaselineReports;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.launch.Interrupts;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.run.DrivenRun;
 import io.minos.scenarios.run.Progress;
 import io.minos.scenarios.run.hold.Hold;
 import io.minos.scenarios.run.schedule.Faults;
-import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -83,7 +84,7 @@ final class OwnCluster implements DrivenCluster {
         this.directory = directory;
         Installation ofTest = installation.accepting(plan.baseline());
         baseline = ofTest.baseline();
-        seed = plan.seed().orElseGet(RunRequest::freshSeed);
+        seed = plan.seed().orElseGet(RunPlanner::freshSeed);
         again = plan.name() + " with seed(" + seed + ")";
         var random = new SplittableRandom(seed);
         StoreProgram program = installation.planting(plan.mutant()).program(StoreTarget.parse(plan.target()));
@@ -117,7 +118,7 @@ final class OwnCluster implements DrivenCluster {
     /** Returns whether the cluster has been held, and is gone. */
     private boolean holdAtViolation(Faults faults) {
         try {
-            return run.holdAtViolation(faults, () -> Waits.unlessInterrupted(callers::end), RunRequest.TIME_PER_CHECK);
+            return run.holdAtViolation(faults, () -> Waits.unlessInterrupted(callers::end), RunOptions.TIME_PER_CHECK);
         } catch (IOException e) {
             throw new MinosException("the cluster could not be held: " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -129,9 +130,7 @@ final class OwnCluster implements DrivenCluster {
     /** Returns a scenario that states nothing about its store, so that a file which the target names counts fully. */
     private static Scenario store(ClusterPlan plan) {
         Mapping file = ScenarioFile.open(plan.name(), "{name: test, workloads: [{kind: register}]}", Map.of());
-        Scenario plain = new Overrides(Optional.of(plan.target()), Optional.of(plan.nodes()), Optional.empty(),
-                Optional.empty(), Optional.empty(), plan.hosts().map(text -> Hosts.parse("hosts", text)))
-                .apply(ScenarioFile.scenario(file), Set.of(), file, true);
+        Scenario plain = new Overrides(RunOptions.NONE.with(RunOption.TARGET, plan.target()).with(RunOption.NODES, plan.nodes()).with(RunOption.HOSTS, plan.hosts())).apply(ScenarioFile.scenario(file), Set.of(), file, true);
         Map<String, String> flags = new LinkedHashMap<>(plain.cluster().flags());
         flags.putAll(plan.flags());
         return plain.withFlags(flags);
@@ -201,7 +200,7 @@ final class OwnCluster implements DrivenCluster {
     public Judged judge() throws IOException, InterruptedException {
         callers.end();
         nemesis.holdAtViolation();
-        Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunRequest.TIME_PER_CHECK);
+        Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunOptions.TIME_PER_CHECK);
         if (hold.isPresent()) hold.get().explain(judgement);
         judgement = BaselineReports.apply(baseline, judgement, directory, new PrintWriter(Writer.nullWriter()));
         return VerdictText.of(judgement, directory, "again   " + again, Optional.empty());

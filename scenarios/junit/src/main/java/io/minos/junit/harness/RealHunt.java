@@ -3,9 +3,10 @@ package io.minos.junit.harness;
 import io.minos.junit.port.Judged;
 import io.minos.scenarios.hunt.HuntLimits;
 import io.minos.scenarios.launch.DrawnRuns;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,24 +18,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A hunt that ends at its first new finding, as {@code minos hunt --fail-fast} does. */
-record RealHunt(Installation installation, Wishes wishes) {
+record RealHunt(Installation installation, TestOptions options) {
     private static final Duration SHRINK_TIME = Duration.ofMinutes(5);
 
     Judged perform(Path directory) throws IOException, InterruptedException {
         for (String element : List.of("nodes", "timeLimit", "rate", "workloads", "simulated")) {
-            if (wishes.plan().of(element).isPresent()) {
+            if (options.plan().of(element).isPresent()) {
                 throw new ScenarioException(element + " does not apply to a hunt, which draws its scenarios; remove it."
                         + " A hunt takes the nodes and your own workloads from the scenario file");
             }
         }
-        Installation environment = installation.planting(wishes.mutant()).accepting(wishes.plan().of("baseline"));
-        long seed = wishes.seed().orElseGet(RunRequest::freshSeed);
-        HuntLimits limits = DrawnRuns.limits(environment, seed, wishes.plan().of("hunt").map(Overrides::duration),
-                wishes.seeds() > 1 ? wishes.seeds() : null, SHRINK_TIME, true);
-        Overrides given = wishes.overrides();
+        Installation environment = installation.planting(options.mutant()).accepting(options.plan().of("baseline"));
+        long seed = options.seed().orElseGet(RunPlanner::freshSeed);
+        HuntLimits limits = DrawnRuns.limits(environment, seed, options.plan().of("hunt").map(RunOptions::duration),
+                options.seeds() > 1 ? options.seeds() : null, SHRINK_TIME, true);
+        RunOptions given = options.ofRun();
         var printed = new StringWriter();
         DrawnRuns runs =
-                DrawnRuns.of(environment, wishes.scenario(), given.target().stream().toList(), given, false, true);
+                DrawnRuns.of(environment, options.scenario(), given.target().stream().toList(), given.with(RunOption.FAIL_FAST, true));
         runs.machineLacks().forEach(HarnessLog::warn);
         DrawnRuns.HuntVerdict ended = runs.verdict(directory, OptionalLong.of(seed), limits,
                 PlainText.on(new PrintWriter(printed)));

@@ -6,8 +6,8 @@ import io.minos.junit.port.RunPlan;
 import io.minos.node.mutant.Mutant;
 import io.minos.node.mutant.Planted;
 import io.minos.scenarios.installation.Version;
-import io.minos.scenarios.launch.RunRequest;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.launch.RunPlanner;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 /** Many seeds in memory, as {@code minos sim --seeds} plays them, until one fails. */
 final class Simulation {
     private final Installation installation;
-    private final Wishes wishes;
+    private final TestOptions options;
     private final ConcurrentSkipListSet<Played> failures = new ConcurrentSkipListSet<>(Comparator.comparingLong(Played::seed));
 
     Simulation(Installation installation, RunPlan plan) {
         this.installation = installation;
-        this.wishes = new Wishes(plan);
+        this.options = new TestOptions(plan);
         if (plan.of("baseline").isPresent()) {
             throw new ScenarioException(
                     "baseline does not apply to a simulation, which ends at any violation; remove it");
@@ -49,23 +49,23 @@ final class Simulation {
 
     Judged perform(Path directory) throws Exception {
         LongFunction<SimulatedScenario> scenarios = scenarios();
-        long first = wishes.seed().or(() -> named().flatMap(scenario -> scenario.scenario().seed().stream().boxed().findFirst())).orElseGet(RunRequest::freshSeed);
-        long last = first + wishes.seeds() - 1;
-        wishes.mutant().ifPresent(Installation::requireMutant);
-        try (Planted bug = wishes.mutant().flatMap(Mutant::find).map(Planted::plant).orElse(null)) {
+        long first = options.seed().or(() -> named().flatMap(scenario -> scenario.scenario().seed().stream().boxed().findFirst())).orElseGet(RunPlanner::freshSeed);
+        long last = first + options.seeds() - 1;
+        options.mutant().ifPresent(Installation::requireMutant);
+        try (Planted bug = options.mutant().flatMap(Mutant::find).map(Planted::plant).orElse(null)) {
             SearchResult tally = played(new SeedSearch.Plan(first, last, Runtime.getRuntime().availableProcessors(), true), scenarios);
             return failures.isEmpty() ? summary(tally, first, last) : failure(failures.first(), directory);
         }
     }
 
     private LongFunction<SimulatedScenario> scenarios() {
-        Overrides overrides = wishes.overrides();
+        RunOptions overrides = options.ofRun();
         Optional<SimulatedScenario> named = named();
         return seed -> named.orElseGet(() -> Swarm.draw(seed, overrides));
     }
 
     private Optional<SimulatedScenario> named() {
-        return wishes.scenario().map(name -> SimulatedScenarioFile.find(name, wishes.overrides()));
+        return options.scenario().map(name -> SimulatedScenarioFile.find(name, options.ofRun()));
     }
 
     private SearchResult played(SeedSearch.Plan plan, LongFunction<SimulatedScenario> scenarios) throws InterruptedException {
@@ -92,16 +92,16 @@ final class Simulation {
     /** Plays the seed once more, for its history and its reports. */
     private Judged failure(Played played, Path directory) throws Exception {
         String again = command(null, played.seed());
-        var origin = new SimulationDirectory.Origin(again, Version.MINOS, RunRequest.TIME_PER_CHECK);
+        var origin = new SimulationDirectory.Origin(again, Version.MINOS, RunOptions.TIME_PER_CHECK);
         return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory,
                 "again   " + again, Optional.of(command("shrink", played.seed())));
     }
 
     private String command(@Nullable String subcommand, long seed) {
-        return installation.planting(wishes.mutant()).line("sim", subcommand).argument(wishes.scenario().orElse(null))
-                .with("--seconds-simulated", wishes.overrides().duration().map(Simulation::seconds).orElse(null))
-                .with("--nodes", wishes.plan().of("nodes").orElse(null))
-                .with("--rate", wishes.plan().of("rate").orElse(null)).with("--seed", seed).toString();
+        return installation.planting(options.mutant()).line("sim", subcommand).argument(options.scenario().orElse(null))
+                .with("--seconds-simulated", options.ofRun().duration().map(Simulation::seconds).orElse(null))
+                .with("--nodes", options.plan().of("nodes").orElse(null))
+                .with("--rate", options.plan().of("rate").orElse(null)).with("--seed", seed).toString();
     }
 
     private static double seconds(Duration duration) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.campaign;
 
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.StoreTarget;
@@ -22,8 +23,7 @@ record Regression(String source, Scenario scenario, int repeat, Optional<RepeatR
         String own = ScenarioFile.read(file).cluster().target().toString();
         List<String> builds = targets.stream().filter(target -> store(target).equals(store(own))).toList();
         return (builds.isEmpty() ? List.of(own) : builds).stream()
-                .map(target -> new Overrides(Optional.of(target).filter(other -> !other.equals(own)), Optional.empty(),
-                        Optional.empty(), Optional.empty(), Optional.empty()))
+                .map(target -> RunOptions.NONE.with(RunOption.TARGET, target.equals(own) ? null : target))
                 .map(overrides -> new Regression(source, Catalogue.find(source, overrides), repeat, rate)).toList();
     }
 

@@ -1,7 +1,8 @@
 package io.minos.scenarios.campaign;
 
 import io.minos.format.Mapping;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** Reads suites, as strictly as scenarios are read. */
 public final class SuiteFile {
     /** @param overrides one for each target and each combination of values */
-    private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds, boolean avoidKnownBugs,
+    private record Content(List<String> sources, List<RunOptions> overrides, SeedRange seeds, boolean avoidKnownBugs,
             List<Path> regressions, int retries) {
         List<String> targets() {
             return overrides.stream().flatMap(each -> each.target().stream()).distinct().toList();
@@ -81,9 +82,8 @@ public final class SuiteFile {
     private static Content content(Mapping suite, Map<String, String> set) {
         List<String> sources = suite.get(SuiteKeys.SCENARIOS);
         List<Optional<String>> targets = suite.get(SuiteKeys.TARGETS).stream().map(Optional::of).toList();
-        List<Overrides> overrides = (targets.isEmpty() ? Stream.of(Optional.<String>empty()) : targets.stream())
-                .map(target -> new Overrides(target, Optional.empty(), suite.find(SuiteKeys.DURATION),
-                        suite.find(SuiteKeys.RATE), Optional.empty()))
+        List<RunOptions> overrides = (targets.isEmpty() ? Stream.of(Optional.<String>empty()) : targets.stream())
+                .map(target -> RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.TIME_LIMIT, suite.find(SuiteKeys.DURATION)).with(RunOption.RATE, suite.find(SuiteKeys.RATE)))
                 .flatMap(each -> combinations(suite, set).stream().map(each::setting)).toList();
         SeedRange seeds = suite.get(SuiteKeys.SEEDS);
         if (seeds.exceeds(Suite.RUNS_MAX / (sources.size() * overrides.size()))) {

@@ -6,39 +6,28 @@ import io.minos.scenarios.cluster.attach.GuestCluster;
 import io.minos.scenarios.cluster.attach.etcd.ExistingCluster;
 import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.launch.console.ProgressLine;
-import io.minos.scenarios.run.Options;
 import io.minos.scenarios.run.Run;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.schedule.Faults;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.plan.Plan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * One scenario with one seed, against a cluster that runs already.
- *
- * @param again the command line that does it again
- * @param written the scenario as its file has it
- */
-public record AttachedRun(RunEnvironment environment, Plan plan, String store, long seed, String again,
-        Opener opener, boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
+/** A run on an existing cluster. */
+public record AttachedRun(RunEnvironment environment, Plan plan, String store, Opener opener, RunSpec spec)
+        implements PlannedRun.Specified {
     /** Reaches the cluster for the run with this directory. */
     interface Opener {
         GuestCluster open(Path directory) throws IOException;
     }
 
-    private Scenario scenario() {
-        return plan.scenario();
-    }
-
     /** Refuses hosts that do not match the members, before the user confirms the run. It writes nothing. */
     public void checkHosts() {
-        if (scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
+        if (spec.scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
             try {
                 opener.open(Path.of(name())).close();
             } catch (IOException e) {
@@ -47,28 +36,17 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
         }
     }
 
-    /** As directories are called. */
     @Override
-    public String name() {
-        return scenario().name() + "-" + seed;
-    }
-
-    @Override
-    public Duration length() {
-        return scenario().expectedRunTime();
-    }
-
-    @Override
-    public Judgement perform(Path directory, PrintWriter terminal) {
+    public Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
         return perform(directory, terminal, terminal);
     }
 
     /** @param cleanup is told what was removed from the cluster, last of all and however the run ends */
     public Judgement perform(Path directory, PrintWriter terminal, PrintWriter cleanup) {
-        var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
+        RunSpec own = spec.in(directory);
         List<String> lastLines = new ArrayList<>();
         List<GuestCluster> attached = new CopyOnWriteArrayList<>();
-        var narration = new RunNarration(environment, options, terminal);
+        var narration = new RunNarration(environment, own, terminal);
         narration.begin(store, plan.differences());
         try (var interruption = new Interruption(cleanup, () -> "what was recorded is in " + directory,
                 () -> attached.stream().map(GuestCluster::leaveAndReport).toList())) {
@@ -77,7 +55,7 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
                 try (var cluster = opener.open(directory); var printer = narration.follow(progress, terminal)) {
                     attached.add(cluster);
                     try {
-                        return new Run(plan, options, cluster,
+                        return new Run(plan, own, cluster,
                                 (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
                     } finally {
                         lastLines.add(cluster.leaveAndReport());

@@ -1,7 +1,6 @@
 package io.minos.scenarios.launch;
 
 import io.minos.checker.history.index.FaultTrait;
-import io.minos.format.Quantities;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.TriageText;
 import io.minos.scenarios.campaign.CampaignDirectory;
@@ -15,6 +14,8 @@ import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.launch.console.Screen;
 import io.minos.scenarios.os.terminal.PlainText;
 import io.minos.scenarios.scenario.Abort;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.plan.Place;
@@ -34,13 +35,17 @@ import java.util.stream.Collectors;
 public final class CampaignRuns {
     private CampaignRuns() {}
 
-    /** Returns how the suite's runs are performed, each with the command line that repeats it. */
-    public static Function<SuiteRun, RunSeries.Part> planner(RunEnvironment environment) {
-        Map<Map<String, String>, RunPlanner> planners = new HashMap<>();
-        return run -> planners.computeIfAbsent(run.set(), set -> new RunPlanner(environment, set))
-                .plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment).set(run.set())
-                .target(run.target()).timeLimit(Quantities.duration(run.scenario().duration()))
-                .rate(run.scenario().rate()).command(run.source(), run.seed()));
+    /** Returns how the suite's runs are performed. All seeds of a scenario share a plan, so hosts are asked once. */
+    public static Function<SuiteRun, PlannedRun> planner(RunEnvironment environment) {
+        Map<List<Object>, RunPlanner.Planned> plans = new HashMap<>();
+        return run -> {
+            Scenario scenario = run.scenario();
+            RunOptions options = RunOptions.NONE.setting(run.set()).with(RunOption.TARGET, run.target())
+                    .with(RunOption.TIME_LIMIT, scenario.duration()).with(RunOption.RATE, scenario.rate())
+                    .with(RunOption.AVOID_KNOWN_BUGS, scenario.avoidKnownBugs());
+            return plans.computeIfAbsent(List.of(run.source(), scenario, options),
+                    _ -> new RunPlanner(environment, options).plan(run.source(), scenario)).run(run.seed());
+        };
     }
 
     /** @throws ScenarioException if the directory has a run that is no evidence for the present build */
@@ -75,14 +80,12 @@ public final class CampaignRuns {
      * @return the exit code, for all runs of the shard
      */
     public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
-            Function<SuiteRun, RunSeries.Part> planned, int jobs, PrintWriter terminal) {
+            Function<SuiteRun, PlannedRun> planned, int jobs, PrintWriter terminal) {
         Suite suite = given.namedFor(directory);
         try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
             Set<String> names = campaign.left();
-            List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))
-                    .map(run -> new RunSeries.Renamed(run.name(), new RetriedRun(planned.apply(run), run.retries()),
-                            () -> end(campaign, run.name())))
-                    .toList();
+            List<PlannedRun> left = suite.runs().stream().filter(run -> names.contains(run.name()))
+                    .map(run -> recordedIn(campaign, run, planned.apply(run))).toList();
             Set<String> alone = suite.runs().stream().filter(run -> jobs > 1 && hasToRunAlone(run.scenario()))
                     .map(SuiteRun::name).collect(Collectors.toSet());
             Screen.detail(terminal, campaign.campaign().sentence());
@@ -104,10 +107,16 @@ public final class CampaignRuns {
         }
     }
 
-    private static void end(CampaignDirectory campaign, String run) {
-        synchronized (campaign) {
-            campaign.end(run);
-        }
+    private static PlannedRun recordedIn(CampaignDirectory campaign, SuiteRun run, PlannedRun planned) {
+        return planned.performedAs(run.name(), (directory, terminal) -> {
+            try {
+                return new RetriedRun(planned, run.retries()).perform(directory, terminal);
+            } finally {
+                synchronized (campaign) {
+                    campaign.end(run.name());
+                }
+            }
+        });
     }
 
     public static int concluded(CampaignDirectory results, Path directory, PrintWriter terminal) {

@@ -41,8 +41,9 @@ import io.minos.scenarios.run.ageing.StateCollection;
 import io.minos.scenarios.run.hold.HoldOption;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromProgram;
-import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -139,26 +140,26 @@ public final class DrawnRuns implements HuntRunner {
     /**
      * Returns the runs for the store that a file or the first target names.
      *
-     * @param overrides gives the hosts and the values of {@code --set}
+     * @param options give the hosts, the values of {@code --set}, and whether to avoid known bugs and to fail fast
      * @throws ScenarioException if the store cannot be started here
      */
     public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> versions,
-            Overrides overrides, boolean avoidKnownBugs, boolean failFast) {
+            RunOptions options) {
         // An image is never the first version, which the Compose file names.
         List<String> targets = versions.stream().filter(version -> !Upgrades.isImage(version)).toList();
         List<String> others = Stream.concat(targets.stream().skip(1), versions.stream().filter(Upgrades::isImage))
                 .toList();
-        Map<String, String> set = new HashMap<>(overrides.set());
+        Map<String, String> set = new HashMap<>(options.set());
         if (file.isEmpty()) {
             targets.stream().findFirst().map(StoreTarget::parse).flatMap(StoreTarget::file)
                     .ifPresent(named -> named.values().forEach(set::putIfAbsent));
         }
-        Scenario subject = subject(environment, file, targets, overrides.setting(set), avoidKnownBugs);
+        Scenario subject = subject(environment, file, targets, options.setting(set));
         List<Integer> nodeCounts = source(file, targets)
                 .map(source -> ScenarioFile.nodeCounts(ScenarioFile.open(source, Catalogue.text(source), set),
                         subject.cluster().target()))
                 .orElse(List.of());
-        return new DrawnRuns(environment, subject, nodeCounts, others, set, failFast);
+        return new DrawnRuns(environment, subject, nodeCounts, others, set, options.has(RunOption.FAIL_FAST));
     }
 
     /** A target that names a file stands for that file. */
@@ -167,26 +168,25 @@ public final class DrawnRuns implements HuntRunner {
                 .filter(Catalogue::isFile));
     }
     private static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
-            Overrides overrides, boolean avoidKnownBugs) {
+            RunOptions options) {
         targets.forEach(environment::requireTarget);
-        Optional<String> target = targets.stream().findFirst();
+        environment.require(options);
         String source = source(file, targets).orElse(PLAIN);
         Scenario subject = Catalogue.find(source,
-                new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-                        overrides.hosts(), overrides.set()));
+                options.with(RunOption.TARGET, targets.stream().findFirst()));
         if (subject.cluster().target().endpoints().isPresent()) {
             throw new ScenarioException(NO_EXISTING_CLUSTER);
         }
         if (subject.cluster().isMaelstrom()) {
-            RunRequest.refuseHold(environment, subject);
+            RunPlanner.refuseHold(environment, subject);
             if (targets.size() > 1) {
                 throw new ScenarioException("a hunt cannot mix versions of a Maelstrom program; give one --target");
             }
-            new RunPlanner(environment, overrides.set()).plan(source, subject);
+            new RunPlanner(environment, options).plan(source, subject);
         } else {
             Stream.concat(Stream.of(subject.cluster().target()), targets.stream().map(StoreTarget::parse)).forEach(environment::program);
         }
-        return avoidKnownBugs ? subject.avoidingKnownBugs(true) : subject;
+        return options.has(RunOption.AVOID_KNOWN_BUGS) ? subject.avoidingKnownBugs(true) : subject;
     }
 
     /** The digest covers the builds, so that a hunt does not go on with another and count the time of the old one. */
@@ -339,7 +339,7 @@ public final class DrawnRuns implements HuntRunner {
 
     /** Prefers a storm, which tries the most faults in a hunt's first minute. */
     private long freshSeed() {
-        long any = RunRequest.freshSeed();
+        long any = RunPlanner.freshSeed();
         return theme(any + 1).equals("storm") ? any + 1 : any;
     }
 
@@ -357,7 +357,7 @@ public final class DrawnRuns implements HuntRunner {
     public void run(Path scenarioFile, long seed, Runnable nodesStopped) throws IOException {
         Path directory = scenarioFile.resolveSibling("");
         environment.logInto(directory);
-        RunSeries.Part run = new RunRequest(environment).failFast(failFast)
+        PlannedRun run = new RunPlanner(environment, RunOptions.NONE.with(RunOption.FAIL_FAST, failFast))
                 .unsegmented(scenarioFile.toString(), seed);
         int begun = clustersBegun.incrementAndGet();
         var alone = new AtomicBoolean(running.isEmpty());

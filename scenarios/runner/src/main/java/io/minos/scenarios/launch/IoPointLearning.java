@@ -16,6 +16,8 @@ import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.draw.ScenarioDraw;
 import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.os.terminal.PlainText;
+import io.minos.scenarios.run.RunSpec;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -85,8 +87,9 @@ public final class IoPointLearning {
         Artifacts.create(file, ScenarioText.full(scenario));
         String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
                 .toString();
-        new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,
-                false, RunRequest.TIME_PER_CHECK, scenario)
+        Plan plan = Plan.of(scenario, program, false);
+        new ManagedRun(environment, plan, 1, program,
+                new RunSpec(plan.scenario(), scenario, SEED, again, RunOptions.NONE, run))
                 .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
     }
 

@@ -2,14 +2,17 @@ package io.minos.scenarios.launch;
 
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.format.Typos;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.run.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.run.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.run.maelstrom.workload.Workloads;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +45,9 @@ public record MaelstromFront(MaelstromProgram program, int concurrency, double r
         try {
             Scenario scenario = MaelstromScenario.scenario(program, concurrency, rate, load, timeout,
                     partitions.map(drawn -> drawn.schedule(seed)).orElse(List.of()));
-            return new MaelstromSession(environment, MaelstromScenario.of(scenario, program, partitions), seed, again,
-                    false, scenario, logging, Optional.of(MaelstromFile.text(scenario, program, topology, seed)));
+            MaelstromScenario planned = MaelstromScenario.of(scenario, program, partitions);
+            var spec = new RunSpec(planned.plan().scenario(), scenario, seed, again, RunOptions.NONE, Path.of(""));
+            return new MaelstromSession(environment, planned, spec, logging, Optional.of(MaelstromFile.text(scenario, program, topology, seed)));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }

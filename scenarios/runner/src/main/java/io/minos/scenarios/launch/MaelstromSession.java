@@ -8,7 +8,7 @@ import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.launch.console.ProgressLine;
 import io.minos.scenarios.launch.console.Screen;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.run.Options;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.maelstrom.NodeLogFollower;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromScenario;
@@ -18,7 +18,6 @@ import io.minos.scenarios.scenario.maelstrom.Message;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,13 +27,10 @@ import java.util.function.Consumer;
 /**
  * One scenario with one seed, against a Maelstrom program.
  *
- * @param again the command line that does it again
- * @param keep the nodes' data, even when the verdict is VALID
- * @param written the scenario as its file has it
  * @param file the text of a scenario file for a run that a command line describes
  */
-public record MaelstromSession(RunEnvironment environment, MaelstromScenario scenario, long seed, String again, boolean keep,
-        Scenario written, Logging logging, Optional<String> file) implements RunSeries.Part {
+public record MaelstromSession(RunEnvironment environment, MaelstromScenario scenario, RunSpec spec,
+        Logging logging, Optional<String> file) implements PlannedRun.Specified {
 
     /** What is printed while the run goes on. */
     public record Logging(boolean sent, boolean received, boolean stderr) {
@@ -42,30 +38,15 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
     }
 
     @Override
-    public String name() {
-        return scenario.plan().scenario().name() + "-" + seed;
-    }
-
-    @Override
-    public Duration length() {
-        return scenario.plan().scenario().expectedRunTime();
-    }
-
-    @Override
-    public Judgement perform(Path directory, PrintWriter terminal) {
-        return perform(directory, terminal, RunControl.NONE);
-    }
-
-    @Override
     public Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
         Scenario planned = scenario.plan().scenario();
         MaelstromProgram program = scenario.program();
         environment.logInto(directory);
-        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, workload %s, %s of %s, load %d s", seed, program.test().name(),
+        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, workload %s, %s of %s, load %d s", spec.seed(), program.test().name(),
                 Quantity.of(program.names().size(), "node"), program.title(), planned.duration().toSeconds()));
         scenario.plan().differences().forEach(remark -> Screen.remark(terminal, remark));
         terminal.flush();
-        var options = new Options(planned, seed, again, directory, keep, false, RunRequest.TIME_PER_CHECK, written);
+        RunSpec options = spec.in(directory);
         var narration = new RunNarration(environment, options, terminal);
         try (var interruption = new Interruption(terminal,
                 () -> "the nodes are stopped, and what was recorded is in " + directory)) {
@@ -78,12 +59,12 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         }
     }
 
-    private Judgement run(Options options, PrintWriter terminal, RunControl control, RunNarration narration)
+    private Judgement run(RunSpec options, PrintWriter terminal, RunControl control, RunNarration narration)
             throws Exception {
         if (file.isPresent()) {
             ScenarioCopy.write(options.directory(), file.get());
         } else {
-            ScenarioCopy.write(options.directory(), options.scenario(), seed);
+            ScenarioCopy.write(options.directory(), options.scenario(), options.seed());
         }
         var progress = ProgressLine.withNotices(terminal);
         progress.reportTo(control.activity());

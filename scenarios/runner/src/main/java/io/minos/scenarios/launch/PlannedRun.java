@@ -1,162 +1,63 @@
 package io.minos.scenarios.launch;
 
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.Verdict;
-import io.minos.nemesis.members.StuckMembers;
-import io.minos.scenarios.cluster.ClusterSpec;
-import io.minos.scenarios.cluster.ManagedCluster;
-import io.minos.scenarios.launch.console.Interruption;
-import io.minos.scenarios.launch.console.ProgressLine;
-import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.process.GracePeriod;
-import io.minos.scenarios.run.LongRun;
-import io.minos.scenarios.run.Options;
-import io.minos.scenarios.run.Run;
-import io.minos.scenarios.run.ageing.AgedStart;
-import io.minos.scenarios.run.hold.Hold;
-import io.minos.scenarios.run.hold.HoldOption;
-import io.minos.scenarios.run.load.Phase;
-import io.minos.scenarios.run.schedule.Faults;
-import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.ScenarioCopy;
-import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.plan.Plan;
-import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.sweep.RecoverySweep;
+import io.minos.scenarios.run.RunSpec;
 import java.io.PrintWriter;
-import java.io.Writer;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 
-/**
- * One scenario with one seed, against real processes.
- *
- * @param segments how often the plan is played on the cluster
- * @param again the command line that does it again
- * @param toxiproxy an API to use in place of the built-in one
- * @param keep the nodes' data, even when the verdict is VALID
- * @param written the scenario as its file has it
- */
-record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed, String again, StoreProgram program,
-        Optional<URI> toxiproxy, boolean keep, boolean failFast, Duration checkTime, Scenario written)
-        implements RunSeries.Part {
-    /** As directories are called. */
-    @Override
-    public String name() {
-        return plan.scenario().name() + "-" + seed;
+/** A run that has been planned, so that nothing more can be wrong with what was asked for. */
+public interface PlannedRun {
+    /** Returns the name of its directory. */
+    String name();
+
+    /** Returns the name without the seed that it ends in, which may be random. */
+    default String subject() {
+        return name().replaceFirst("--?\\d+$", "");
     }
 
-    @Override
-    public Duration length() {
-        return plan.scenario().expectedRunTime().multipliedBy(segments);
+    /** Returns about how long it takes. */
+    Duration length();
+
+    /** @param directory new, and this run's own */
+    Judgement perform(Path directory, PrintWriter terminal);
+
+    default Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
+        return perform(directory, terminal);
     }
 
-    @Override
-    public Judgement perform(Path directory, PrintWriter terminal) {
-        return perform(directory, terminal, RunControl.NONE);
-    }
-
-    @Override
-    public Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
-        PrintWriter out = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
-        List<String> remarks = new ArrayList<>(plan.differences());
-        if (segments > 1) {
-            remarks.add(0, "This load runs " + segments + " times on the same cluster, and each segment is checked as it ends.");
-        }
-        var narration = new RunNarration(environment, options(directory), out);
-        narration.begin(program.name(), remarks);
-        try (var interruption = new Interruption(out,
-                () -> "the nodes are stopped, and what was recorded is in " + directory)) {
-            Judgement judgement = narration.tell(() -> play(directory, terminal, control, narration));
-            narration.end();
-            return judgement;
-        }
-    }
-
-    private Judgement play(Path directory, PrintWriter terminal, RunControl control, RunNarration narration)
-            throws Exception {
-        try (Hold hold = environment.hold().map(option -> new Hold(option, directory, RootlessRun.isChild()))
-                .orElse(null)) {
-            var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
-                    new SplittableRandom(seed).split());
-            var start = new AgedStart(plan.scenario(), directory, control.states(), terminal::println);
-            Judgement judgement = placeCluster(RootlessRun.inherited(spec), start, directory, terminal,
-                    control.holdingBy(hold), narration);
-            if (hold != null && !narration.hasAnnounced()) hold.explain(judgement);
-            return judgement;
-        }
-    }
-
-    /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
-    private Judgement placeCluster(ClusterSpec spec, AgedStart start, Path directory, PrintWriter terminal,
-            RunControl control, RunNarration narration) throws Exception {
-        boolean sweeps = !plan.scenario().sweep().isZero();
-        boolean isRootless = RootlessRun.isNeededFor(spec.cluster());
-        if (sweeps || isRootless) control.activity().enter(Phase.LOAD.text()); // They do not report their phases.
-        if (isRootless) {
-            String hold = environment.hold().filter(option -> !option.isUsed()).map(HoldOption::arguments).orElse("");
-            return environment.ownsProcess() ? RootlessRun.perform(spec, options(directory), hold, terminal)
-                    : LaunchedRun.perform(again + hold, directory);
-        }
-        if (sweeps && segments > 1) {
-            throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
-        }
-        return start.perform(sweeps || control.footprint().isPresent() ? spec.withPowerCuts() : spec, cluster -> {
-            ScenarioCopy.write(directory, start.played(), seed);
-            return sweeps ? sweep(cluster, directory, terminal, control)
-                    : run(cluster, options(directory), terminal, control, narration);
-        }, inNamespaces -> placeCluster(inNamespaces, start, directory, terminal, control, narration));
-    }
-
-    private Judgement run(ManagedCluster cluster, Options options, PrintWriter terminal, RunControl control,
-            RunNarration narration) throws Exception {
-        var progress = ProgressLine.withNotices(terminal);
-        progress.whenNodesStop(control.nodesStopped());
-        progress.endLoadWhen(control.isTimeUp());
-        progress.reportTo(control.activity());
-        control.activity().followMembers(cluster.capabilities().get(StuckMembers.class)::awaitedSinceNanos);
-        control.hold().ifPresent(progress::holdBy);
-        control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
-        try (var printer = narration.follow(progress, terminal)) {
-            if (segments > 1) {
-                return new LongRun(plan, options, segments, cluster, progress,
-                        line -> terminal.println(PlainText.line(line))).perform();
+    /** Returns a run that has another name, or is performed in another way. */
+    default PlannedRun performedAs(String name, BiFunction<Path, PrintWriter, Judgement> way) {
+        record Changed(String name, Duration length, BiFunction<Path, PrintWriter, Judgement> way) implements PlannedRun {
+            @Override
+            public Judgement perform(Path directory, PrintWriter terminal) {
+                return way.apply(directory, terminal);
             }
-            return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
         }
+        return new Changed(name, length(), way);
     }
 
-    private Judgement sweep(ManagedCluster cluster, Path directory, PrintWriter terminal, RunControl control)
-            throws Exception {
-        try (var console = new SweepConsole(terminal)) {
-            var sweep = new RecoverySweep(plan, options(recording(directory)),
-                    new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
-                    environment.baseline(), console);
-            sweep.endWhen(control.isTimeUp());
-            sweep.goOnBeside(control.isKnown());
-            if (sweep.perform(cluster) != Verdict.INVALID && GracePeriod.hasBegun()) {
-                throw new InterruptedException("the sweep was interrupted");
-            }
-            cluster.close();
-            return sweep.moveTo(directory);
+    /** A run of one scenario with one seed. */
+    interface Specified extends PlannedRun {
+        RunSpec spec();
+
+        @Override
+        default String name() {
+            return spec().name();
         }
-    }
 
-    private Options options(Path directory) {
-        // These end once their verdict is certain, which it is not while a baseline may accept the violation.
-        boolean endsEarly = (environment.hold().isPresent() || (plan.scenario().hasStorm() && segments == 1))
-                && !environment.baseline().given();
-        return new Options(plan.scenario(), seed, again, directory, keep, failFast || endsEarly, checkTime, written);
-    }
+        @Override
+        default Duration length() {
+            return spec().scenario().expectedRunTime();
+        }
 
-    /** Returns where the cluster runs, which for a sweep is not where the result goes. */
-    private Path recording(Path directory) {
-        return plan.scenario().sweep().isZero() ? directory
-                : directory.resolve(RecoverySweep.IN_RUN).resolve(RecoverySweep.RECORDING);
+        @Override
+        default Judgement perform(Path directory, PrintWriter terminal) {
+            return perform(directory, terminal, RunControl.NONE);
+        }
+
+        @Override
+        Judgement perform(Path directory, PrintWriter terminal, RunControl control);
     }
 }

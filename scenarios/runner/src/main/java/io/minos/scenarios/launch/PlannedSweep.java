@@ -11,7 +11,7 @@ import io.minos.scenarios.launch.console.FailureLog;
 import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.launch.console.Screen;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.run.Options;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.ageing.AgedStart;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioCopy;
@@ -65,7 +65,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             PrintWriter terminal) {
         environment.logInto(directory);
         Path recording = directory.resolve(RecoverySweep.RECORDING);
-        var options = new Options(plan.scenario(), seed, again, recording, false, false, RunRequest.TIME_PER_CHECK);
+        var options = new RunSpec(plan.scenario(), seed, again).in(recording);
         if (!RootlessRun.isChild()) {
             terminal.println("seed " + seed + ", recovery sweep of "
                     + Quantity.of(plan.scenario().cluster().nodes(), program.name() + " node") + ", in " + directory);
@@ -107,7 +107,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
                 new SplittableRandom(seed).split()).withPowerCuts();
     }
 
-    private int placeCluster(ClusterSpec spec, RecoverySweep sweep, IntPredicate jobs, Options options,
+    private int placeCluster(ClusterSpec spec, RecoverySweep sweep, IntPredicate jobs, RunSpec options,
             PrintWriter terminal) throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
             return RootlessRun.repeat(options.command(), spec.bypass().orElse(""),

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** Repeats a run that is UNKNOWN, as a busy machine can make it. The last attempt counts, whatever its verdict. */
-record RetriedRun(RunSeries.Part run, int retries) implements RunSeries.Decorator {
-    @Override
-    public Judgement perform(Path directory, PrintWriter terminal) {
+record RetriedRun(PlannedRun run, int retries) {
+    Judgement perform(Path directory, PrintWriter terminal) {
         List<String> reports = new ArrayList<>();
         try {
             Judgement judgement = run.perform(directory, terminal);

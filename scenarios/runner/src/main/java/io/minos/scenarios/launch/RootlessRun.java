@@ -15,7 +15,7 @@ import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.launch.console.LauncherProcess;
 import io.minos.scenarios.launch.console.ProgressLine;
 import io.minos.scenarios.process.GracePeriod;
-import io.minos.scenarios.run.Options;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -62,7 +62,7 @@ public final class RootlessRun {
     }
 
     /** Runs it, copies its progress to the terminal, and fails as it does. */
-    static Judgement perform(ClusterSpec spec, Options options, String hold, PrintWriter terminal)
+    static Judgement perform(ClusterSpec spec, RunSpec options, String hold, PrintWriter terminal)
             throws IOException, InterruptedException {
         if (spec.toxiproxy().isPresent()) {
             throw new ScenarioException("--toxiproxy needs root together with namespaces, since an ordinary user's"

@@ -5,6 +5,9 @@ import io.minos.reports.finding.Baseline;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.console.RunLine;
 import io.minos.scenarios.run.hold.HoldOption;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
@@ -74,5 +77,11 @@ public interface RunEnvironment {
             throw new ScenarioException(parameter("--target") + " cannot be \"" + target + "\"; allowed are "
                     + String.join(", ", Stores.targets()) + Typos.hint(target, Stores.targets()));
         }
+    }
+
+    /** @throws ScenarioException if the options name no store, or their hosts cannot be read */
+    default void require(RunOptions options) {
+        options.target().ifPresent(this::requireTarget);
+        options.get(RunOption.HOSTS).ifPresent(hosts -> Hosts.parse(parameter(RunOption.HOSTS.flag()), hosts));
     }
 }

@@ -10,8 +10,8 @@ import io.minos.scenarios.launch.console.Conclusion;
 import io.minos.scenarios.launch.console.FailureLog;
 import io.minos.scenarios.launch.console.ProgressLine;
 import io.minos.scenarios.launch.console.Screen;
-import io.minos.scenarios.run.Options;
 import io.minos.scenarios.run.Progress;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sweep.AbandonedRun;
@@ -25,21 +25,21 @@ import java.util.concurrent.Callable;
 /** What a run prints before and after it is performed: its seed first and last, and the judgement. */
 final class RunNarration {
     private final RunEnvironment environment;
-    private final Options options;
+    private final RunSpec spec;
     private final PrintWriter terminal;
     private volatile Optional<Judgement> announced = Optional.empty();
 
-    RunNarration(RunEnvironment environment, Options options, PrintWriter terminal) {
+    RunNarration(RunEnvironment environment, RunSpec spec, PrintWriter terminal) {
         this.environment = environment;
-        this.options = options;
+        this.spec = spec;
         this.terminal = terminal;
     }
 
     /** @param remarks sentences on how the run differs from its scenario */
     void begin(String store, List<String> remarks) {
-        environment.logInto(options.directory());
-        Scenario scenario = options.scenario();
-        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s", options.seed(), scenario.name(),
+        environment.logInto(spec.directory());
+        Scenario scenario = spec.scenario();
+        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s", spec.seed(), scenario.name(),
                 Quantity.of(scenario.cluster().nodes(), store + " node"),
                 scenario.episodes().isEmpty() ? "" : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
                 Quantities.number(scenario.duration().toMillis() / 1e3)));
@@ -59,7 +59,7 @@ final class RunNarration {
 
     private Judgement announce(Judgement judgement) {
         announced = Optional.of(judgement);
-        Conclusion.print(terminal, judgement, options.directory());
+        Conclusion.print(terminal, judgement, spec.directory());
         terminal.flush();
         return judgement;
     }
@@ -75,21 +75,21 @@ final class RunNarration {
             judgement = run.call();
         } catch (Exception | Error failure) {
             judgement = violationDespite(failure).orElseThrow(() -> failure instanceof ScenarioException refusal
-                    ? refusal : FailureLog.written(failure, options.directory()));
+                    ? refusal : FailureLog.written(failure, spec.directory()));
         }
         return announced.isPresent() ? announced.get()
-                : announce(BaselineReports.apply(environment.baseline(), judgement, options.directory(), terminal));
+                : announce(BaselineReports.apply(environment.baseline(), judgement, spec.directory(), terminal));
     }
 
     void end() {
-        Screen.detail(terminal, "seed " + options.seed());
+        Screen.detail(terminal, "seed " + spec.seed());
     }
 
     private Optional<Judgement> violationDespite(Throwable failure) {
         Baseline baseline = environment.baseline();
         Optional<Judgement> judged = announced;
         try {
-            if (judged.isEmpty()) judged = AbandonedRun.conclude(options.directory(), baseline);
+            if (judged.isEmpty()) judged = AbandonedRun.conclude(spec.directory(), baseline);
         } catch (IOException | RuntimeException further) {
             failure.addSuppressed(further);
         }

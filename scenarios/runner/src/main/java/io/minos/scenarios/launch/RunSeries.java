@@ -56,53 +56,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Several runs with one verdict at the end. One that fails does not keep the others from running. */
 public final class RunSeries {
-    /** One of them. */
-    public interface Part {
-        String name();
-
-        /** Returns the name without the seed that it ends in, which may be random. */
-        default String subject() {
-            return name().replaceFirst("--?\\d+$", "");
-        }
-
-        /** How long it takes, about. */
-        Duration length();
-
-        /** @param directory new, and this run's own */
-        Judgement perform(Path directory, PrintWriter terminal);
-
-        default Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
-            return perform(directory, terminal);
-        }
-    }
-
-    /** Performs another run in its own way. */
-    interface Decorator extends Part {
-        Part run();
-
-        @Override
-        default String name() {
-            return run().name();
-        }
-
-        @Override
-        default Duration length() {
-            return run().length();
-        }
-    }
-
-    /** A run under another name, after which something is done however it ends. */
-    public record Renamed(String name, Part run, Runnable afterwards) implements Decorator {
-        @Override
-        public Judgement perform(Path directory, PrintWriter terminal) {
-            try {
-                return run.perform(directory, terminal);
-            } finally {
-                afterwards.run();
-            }
-        }
-    }
-
     /**
      * @param verdict null: Minos itself failed
      * @param exitCode without the findings that the baseline accepts
@@ -115,7 +68,7 @@ public final class RunSeries {
     /** A run beside others prints its output when it ends, so that it is not mixed with another's. */
     private final class Open implements PooledRun<Judgement> {
         private final int position;
-        private final Part run;
+        private final PlannedRun run;
         private final Path directory;
         private final boolean isAlone;
         private final StringWriter output = new StringWriter();
@@ -151,12 +104,12 @@ public final class RunSeries {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
 
-    private final List<? extends Part> runs;
+    private final List<? extends PlannedRun> runs;
     private final Function<String, Path> place;
     private final Optional<Duration> budget;
     private Predicate<Ended> endsSeries = run -> false;
     private int jobs = 1;
-    private Predicate<Part> runsAlone = run -> true;
+    private Predicate<PlannedRun> runsAlone = run -> true;
     /** The position of the next run. */
     private int upcoming;
     private boolean isLastAlone;
@@ -174,7 +127,7 @@ public final class RunSeries {
     private @Nullable Path summaryDirectory;
 
     /** @param place makes the directory of the run with this name */
-    public RunSeries(List<? extends Part> runs, Function<String, Path> place, Optional<Duration> budget, PrintWriter terminal) {
+    public RunSeries(List<? extends PlannedRun> runs, Function<String, Path> place, Optional<Duration> budget, PrintWriter terminal) {
         this.runs = runs;
         this.place = place;
         this.budget = budget;
@@ -189,7 +142,7 @@ public final class RunSeries {
     }
 
     /** Performs so many runs at once. One that has to run alone waits for the others, and they for it. */
-    RunSeries sideBySide(int count, Predicate<Part> hasToRunAlone) {
+    RunSeries sideBySide(int count, Predicate<PlannedRun> hasToRunAlone) {
         jobs = count;
         runsAlone = hasToRunAlone;
         return this;
@@ -213,7 +166,7 @@ public final class RunSeries {
      *
      * @param out null: a new directory in {@code runs}
      */
-    public static int run(List<? extends Part> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
+    public static int run(List<? extends PlannedRun> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
         if (runs.size() == 1) {
             Judgement judgement = runs.get(0).perform(directory(runs.get(0).name(), out), terminal);
             return Baseline.recordedIn(judgement).exitCode(judgement);
@@ -255,7 +208,7 @@ public final class RunSeries {
 
     private Optional<PooledRun<?>> next(int running, ProgressLine progress) {
         while (upcoming < runs.size()) {
-            Part run = runs.get(upcoming);
+            PlannedRun run = runs.get(upcoming);
             boolean isAlone = jobs == 1 || runsAlone.test(run);
             if (running >= (isAlone || isLastAlone ? 1 : jobs)) break;
             int position = upcoming++;
@@ -284,7 +237,7 @@ public final class RunSeries {
     }
 
     /** Returns null if the disk takes no further run, which must not hide a violation of an earlier one. */
-    private @Nullable Path placeFor(Part run) {
+    private @Nullable Path placeFor(PlannedRun run) {
         try {
             return place.apply(run.name());
         } catch (ScenarioException | UncheckedIOException unwritable) {
@@ -307,20 +260,20 @@ public final class RunSeries {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    private boolean fits(Part run) {
+    private boolean fits(PlannedRun run) {
         return budget.isEmpty() || spent().plus(run.length()).compareTo(budget.get()) <= 0;
     }
 
     /** What the runs from {@code next} on take, if they keep to their plan as well as those before; no more than the budget leaves. */
     private Duration left(int next) {
-        Duration planned = runs.subList(next, runs.size()).stream().map(Part::length).reduce(Duration.ZERO, Duration::plus);
+        Duration planned = runs.subList(next, runs.size()).stream().map(PlannedRun::length).reduce(Duration.ZERO, Duration::plus);
         double factor = (double) spent().toMillis() / foreseen.toMillis();
         Duration left = Duration.ofMillis(Math.round(planned.toMillis() * factor));
         return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
     }
 
     /** Returns nothing for a run that a signal or the end of the series has cut off without a violation. */
-    private Optional<Ended> end(Part run, Path directory, int position, RunOutcome<Judgement> outcome)
+    private Optional<Ended> end(PlannedRun run, Path directory, int position, RunOutcome<Judgement> outcome)
             throws IOException {
         foreseen = foreseen.plus(run.length());
         try {

@@ -1,12 +1,13 @@
 package io.minos.scenarios.launch;
 
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.Stores;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,23 +25,21 @@ public record RunsInTurn(List<String> targets, List<String> scenarios, SeedRange
         });
     }
 
-    /** Everything that can be wrong is found out here, before anything starts. A name has its side: {@code a/smoke-7}. */
-    public List<RunSeries.Part> planned(RunEnvironment environment) {
-        List<RunSeries.Part> runs = new ArrayList<>();
-        var planner = new RunPlanner(environment, Map.of());
+    /** Finds out whatever is wrong before anything starts. A name has its side, as in {@code a/smoke-7}. */
+    public List<PlannedRun> planned(RunEnvironment environment) {
+        List<PlannedRun> runs = new ArrayList<>();
         for (String scenario : scenarios) {
+            List<RunPlanner.Planned> plans = targets.stream().map(target -> new RunPlanner(environment,
+                            RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.TIME_LIMIT, timeLimit)))
+                    .map(planner -> planner.plan(scenario, planner.scenario(scenario))).toList();
             for (long seed : RunSeries.seeds(seeds)) {
                 int first = runs.size() / SIDES.size() % SIDES.size();
-                runs.add(planned(environment, planner, scenario, seed, first));
-                runs.add(planned(environment, planner, scenario, seed, 1 - first));
+                for (int side : List.of(first, 1 - first)) {
+                    PlannedRun run = plans.get(side).run(seed);
+                    runs.add(run.performedAs(SIDES.get(side) + "/" + run.name(), run::perform));
+                }
             }
         }
         return runs;
-    }
-
-    private RunSeries.Part planned(RunEnvironment environment, RunPlanner planner, String name, long seed, int side) {
-        RunRequest request = new RunRequest(environment).target(targets.get(side)).timeLimit(timeLimit);
-        RunSeries.Part run = planner.plan(name, request.scenario(name)).run().with(seed, request.command(name, seed));
-        return new RunSeries.Renamed(SIDES.get(side) + "/" + run.name(), run, () -> { });
     }
 }

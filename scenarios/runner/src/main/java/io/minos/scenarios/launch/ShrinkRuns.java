@@ -5,6 +5,8 @@ import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.capacity.ClusterFootprint;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromScenario;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.plan.Plan;
@@ -23,8 +25,8 @@ public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
     }
 
     Judgement run(Path file, Path directory, boolean failFast, Optional<ClusterFootprint> footprint) {
-        RunRequest request = new RunRequest(environment).failFast(failFast);
-        return request.unsegmented(file.toString(), request.scenario(file.toString()).seed().orElseThrow())
+        RunPlanner planner = new RunPlanner(environment, RunOptions.NONE.with(RunOption.FAIL_FAST, failFast));
+        return planner.unsegmented(file.toString(), planner.scenario(file.toString()).seed().orElseThrow())
                 .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
     }
 

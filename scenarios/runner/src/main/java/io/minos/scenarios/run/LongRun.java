@@ -50,7 +50,7 @@ public final class LongRun {
     private static final int RESERVE_BYTES = 4 << 20;
 
     private final Plan plan;
-    private final Options options;
+    private final RunSpec spec;
     private final int segments;
     private final ManagedCluster cluster;
     private final Progress progress;
@@ -73,16 +73,16 @@ public final class LongRun {
      * @param cluster not started yet; the caller closes it
      * @param console takes a line for each segment, from another thread
      */
-    public LongRun(Plan plan, Options options, int segments, ManagedCluster cluster, Progress progress, Consumer<String> console) {
+    public LongRun(Plan plan, RunSpec spec, int segments, ManagedCluster cluster, Progress progress, Consumer<String> console) {
         this.plan = plan;
-        this.options = options;
+        this.spec = spec;
         this.segments = segments;
         this.cluster = cluster;
         this.progress = progress;
         this.console = console;
         handover = new Handover(plan.scenario(), cluster);
-        logs = new LogSlices(options.directory());
-        seeds = new SplittableRandom(options.seed());
+        logs = new LogSlices(spec.directory());
+        seeds = new SplittableRandom(spec.seed());
     }
 
     /**
@@ -104,7 +104,7 @@ public final class LongRun {
             }
             if (!checkFailedSegment(failure)) {
                 console.accept("The last segment has not been checked. To check it, run "
-                        + NextCommands.of(Map.of("command", options.command())).line("recheck", options.directory()));
+                        + NextCommands.of(Map.of("command", spec.command())).line("recheck", spec.directory()));
             }
             if (!violated) {
                 reportAfter(failure);
@@ -115,7 +115,7 @@ public final class LongRun {
             }
         }
         Judgement judgement = judge().report();
-        ReportPhase.keepData(cluster, options.directory(), judgement, options.keepData(), console);
+        ReportPhase.keepData(cluster, spec.directory(), judgement, spec.keepData(), console);
         return judgement;
     }
 
@@ -136,7 +136,7 @@ public final class LongRun {
     }
 
     private void recordAndCheck() throws IOException, InterruptedException {
-        try (var assertions = AssertionCollector.open(options.directory())) {
+        try (var assertions = AssertionCollector.open(spec.directory())) {
             boolean goesOn = true;
             for (int number = 1; goesOn; number++) {
                 goesOn = record(number, assertions);
@@ -145,7 +145,7 @@ public final class LongRun {
             awaitCheck();
         } finally {
             checking.shutdown();
-            checking.awaitTermination(options.timePerCheck().toSeconds(), TimeUnit.SECONDS);
+            checking.awaitTermination(spec.timePerCheck().toSeconds(), TimeUnit.SECONDS);
             checking.shutdownNow();
             Files.deleteIfExists(reserve());
         }
@@ -161,7 +161,7 @@ public final class LongRun {
 
     /** This file holds room for the last reports, in case the disk fills up. */
     private Path reserve() {
-        return options.directory().resolve(".reserve");
+        return spec.directory().resolve(".reserve");
     }
 
     private SegmentJudge judge() {
@@ -170,12 +170,11 @@ public final class LongRun {
 
     /** Records one segment, and returns whether the cluster is ready for another. */
     private boolean record(int number, AssertionCollector assertions) throws IOException, InterruptedException {
-        Path directory = LongRunReports.segment(options.directory(), number);
-        long seed = number == 1 ? options.seed() : seeds.nextInt(SEED_BOUND);
+        Path directory = LongRunReports.segment(spec.directory(), number);
+        long seed = number == 1 ? spec.seed() : seeds.nextInt(SEED_BOUND);
         // The first handover removes the old keys with all others, and the files stay as old as they are.
         Plan plan = number == 1 ? this.plan : this.plan.onEmptyStore();
-        var own = new Options(plan.scenario(), seed, options.command(), directory, false, options.failFast(),
-                options.timePerCheck(), options.written());
+        var own = spec.part(plan.scenario(), seed, directory);
         var loads = new GeneratedLoad.Of(plan.scenario(), cluster, number == segments);
         ObjectNode facts = RunEvent.of(plan, own, cluster, loads)
                 .put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
@@ -188,20 +187,20 @@ public final class LongRun {
                 RunEnding.record(run, () -> {
                     if (number == 1) start(run, facts, loads);
                     else SetupPhase.takeOver(run, cluster, handover, loads);
-                    var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
-                            () -> options.failFast() && violated);
-                    goesOn.set(new PhaseSequence(run, plan.scenario(), options.timePerCheck()).fromLoad(loadPhase,
+                    var loadPhase = new LoadPhase(plan.scenario(), spec.failFast(), RunClock.SYSTEM,
+                            () -> spec.failFast() && violated);
+                    goesOn.set(new PhaseSequence(run, plan.scenario(), spec.timePerCheck()).fromLoad(loadPhase,
                             loads, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
                             new SplittableRandom(seed), played -> handOver(run, number, played)));
                 });
             } catch (IOException | InterruptedException | RuntimeException | Error failure) {
                 if (run.hasBegunLoad()) failedSegment = number;
-                if (judge != null || !JudgePhase.showsCrashAtStart(run, failure, options.timePerCheck())) throw failure;
+                if (judge != null || !JudgePhase.showsCrashAtStart(run, failure, spec.timePerCheck())) throw failure;
                 judge = newJudge(facts);
             }
             return goesOn.get();
         } finally {
-            if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
+            if (Files.isDirectory(spec.directory().resolve(RunLogs.NODES))) {
                 logs.copyTo(directory, !goesOn.get());
             }
         }
@@ -209,7 +208,7 @@ public final class LongRun {
 
     private void start(RunContext run, ObjectNode facts, TimedLoad.Source loads)
             throws IOException, InterruptedException {
-        SetupPhase.perform(run, plan.scenario(), options.seed(), loads);
+        SetupPhase.perform(run, plan.scenario(), spec.seed(), loads);
         judge = newJudge(facts);
         byte[] noise = new byte[RESERVE_BYTES];
         new SplittableRandom(0).nextBytes(noise); // A file system may compress zeros.
@@ -219,8 +218,8 @@ public final class LongRun {
 
     /** The checks share one thread, so that they take no more than one processor from the nodes. */
     private SegmentJudge newJudge(ObjectNode facts) {
-        return new SegmentJudge(options.directory(), facts,
-                InstalledKnossos.addTo(new Judge(Runnable::run, options.timePerCheck()).growing()), console);
+        return new SegmentJudge(spec.directory(), facts,
+                InstalledKnossos.addTo(new Judge(Runnable::run, spec.timePerCheck()).growing()), console);
     }
 
     /** Records the end of a segment, and returns whether the next one takes the cluster over. */
@@ -234,7 +233,7 @@ public final class LongRun {
         Map<String, SegmentEnd.Usage> usage = cluster.usage();
         Optional<String> problem = Optional.empty();
         if (number < segments) {
-            problem = options.failFast() && (violated || played.foundViolation())
+            problem = spec.failFast() && (violated || played.foundViolation())
                     ? Optional.of("--fail-fast ended the run")
                     : played.whole() ? handover.clear(number)
                     : Optional.of("the load of segment " + number + " was aborted, or a node did not recover from it");

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** One run of a scenario. {@link PhaseSequence} shows it from top to bottom. */
 public final class Run {
-    private final Options options;
+    private final RunSpec spec;
     private final Plan plan;
     private final Scenario scenario;
     private final ClusterLifecycle system;
@@ -43,22 +43,22 @@ public final class Run {
      * @param system not started yet; closed by the caller
      * @param faults makes what injects the scenario's faults, once there is a history to record them in
      */
-    public Run(Plan plan, Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults,
+    public Run(Plan plan, RunSpec spec, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults,
             Progress progress) {
-        this(plan, options, system, CommandLoad.of(plan.scenario(), system, options.directory()), faults, progress);
+        this(plan, spec, system, CommandLoad.of(plan.scenario(), system, spec.directory()), faults, progress);
     }
 
     /** Runs another load in place of the scenario's workloads. */
-    public Run(Plan plan, Options options, ClusterLifecycle system, TimedLoad.Source loads,
+    public Run(Plan plan, RunSpec spec, ClusterLifecycle system, TimedLoad.Source loads,
             BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
-        this.options = options;
+        this.spec = spec;
         this.plan = plan;
         this.scenario = plan.scenario();
         this.system = system;
         this.loads = loads;
         this.faults = faults;
         this.progress = progress;
-        this.random = new SplittableRandom(options.seed());
+        this.random = new SplittableRandom(spec.seed());
     }
 
     /**
@@ -71,13 +71,13 @@ public final class Run {
      *     shows no new violation; it has its reports
      */
     public Judgement perform() throws IOException, InterruptedException {
-        try (var run = new RunContext(options.directory(), system, RunEvent.of(plan, options, system, loads), progress)) {
-            var phases = new PhaseSequence(run, scenario, options.timePerCheck());
+        try (var run = new RunContext(spec.directory(), system, RunEvent.of(plan, spec, system, loads), progress)) {
+            var phases = new PhaseSequence(run, scenario, spec.timePerCheck());
             return phases.judge(() -> {
-                SetupPhase.perform(run, scenario, options.seed(), loads);
-                phases.fromLoad(new LoadPhase(scenario, options.failFast(), clock, () -> false), loads, faults, random,
+                SetupPhase.perform(run, scenario, spec.seed(), loads);
+                phases.fromLoad(new LoadPhase(scenario, spec.failFast(), clock, () -> false), loads, faults, random,
                         PhaseSequence.Successor.NONE);
-            }, options.keepData());
+            }, spec.keepData());
         }
     }
 

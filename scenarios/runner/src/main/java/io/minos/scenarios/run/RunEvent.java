@@ -35,14 +35,14 @@ public final class RunEvent {
 
     private RunEvent() {}
 
-    public static ObjectNode of(Plan plan, Options options, ClusterLifecycle system, TimedLoad.Source loads) {
+    public static ObjectNode of(Plan plan, RunSpec spec, ClusterLifecycle system, TimedLoad.Source loads) {
         Scenario scenario = plan.scenario();
         ObjectNode facts = JsonNodeFactory.instance.objectNode()
-                .put("seed", options.seed())
+                .put("seed", spec.seed())
                 .put("scenario", scenario.name())
                 .put(Provenance.SCENARIO_SHA256,
-                        Sha256.ofText(ScenarioContent.of(options.written(), scenario.with(plan.asked().workloads()))))
-                .put("command", options.command());
+                        Sha256.ofText(ScenarioContent.of(spec.written(), scenario.with(plan.asked().workloads()))))
+                .put("command", spec.command());
         ClassPath.absolute(scenario).forEach(place -> facts.withArray(Provenance.CLASS_PATH).add(place));
         system.facts().forEach(facts::put);
         system.nodes().forEach(facts.putArray("nodes")::add);
@@ -50,14 +50,14 @@ public final class RunEvent {
         facts.put("java", Runtime.version().toString());
         loads.describe(facts);
         plan.describeIn(facts);
-        LeftOut.describe(plan, options.written(), facts);
+        LeftOut.describe(plan, spec.written(), facts);
         system.capability(Shapes.class).ifPresent(accepted -> RunShapes.describe(scenario, accepted, facts));
         facts.set("rate", Rate.json(scenario.rate()));
         facts.put("concurrency", scenario.concurrency());
         facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");
         facts.put("durationMillis", scenario.duration().toMillis());
-        if (scenario.duration().compareTo(options.written().duration()) < 0) {
-            facts.put(Provenance.SCENARIO_DURATION, options.written().duration().toMillis());
+        if (scenario.duration().compareTo(spec.written().duration()) < 0) {
+            facts.put(Provenance.SCENARIO_DURATION, spec.written().duration().toMillis());
         }
         scenario.tellJudge(facts);
         if (scenario.cluster().compactsItself()) {
@@ -68,7 +68,7 @@ public final class RunEvent {
         if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             recordFinalProgram(scenario, facts);
         }
-        system.capability(BuildSource.class).ifPresent(source -> recordSettings(scenario, options, source, facts));
+        system.capability(BuildSource.class).ifPresent(source -> recordSettings(scenario, spec, source, facts));
         scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
         scenario.allFaults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
         system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
@@ -76,11 +76,11 @@ public final class RunEvent {
     }
 
     /** Records the settings of the build that the run counts for. */
-    private static void recordSettings(Scenario scenario, Options options, BuildSource initial, ObjectNode facts) {
+    private static void recordSettings(Scenario scenario, RunSpec spec, BuildSource initial, ObjectNode facts) {
         String first = scenario.cluster().target().toString();
         String last = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next() : first;
         boolean isSame = last.equals(first) || Upgrades.isImage(last);
-        BuildSettings.ofRun(StoreTarget.parse(isSame ? first : last), scenario.cluster().flags(), options.written().cluster().flags(),
+        BuildSettings.ofRun(StoreTarget.parse(isSame ? first : last), scenario.cluster().flags(), spec.written().cluster().flags(),
                 isSame ? initial : BuildSource.of(Upgrades.program(scenario, last))).addTo(facts);
     }
 

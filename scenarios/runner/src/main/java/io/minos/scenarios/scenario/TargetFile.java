@@ -47,7 +47,7 @@ record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> no
      *
      * @param stated the scenario's section {@code cluster}
      */
-    Scenario.Cluster complete(Scenario.Cluster own, Mapping stated, boolean builtIn, Overrides options) {
+    Scenario.Cluster complete(Scenario.Cluster own, Mapping stated, boolean builtIn, RunOptions options) {
         if (isCompose && builtIn) { // No flag would reach the servers, and the file has all the nodes that there are.
             return cluster;
         }

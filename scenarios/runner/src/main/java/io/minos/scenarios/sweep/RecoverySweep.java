@@ -26,9 +26,9 @@ import io.minos.scenarios.os.build.BuildObserver;
 import io.minos.scenarios.os.terminal.Brief;
 import io.minos.scenarios.pool.RunPool;
 import io.minos.scenarios.process.GracePeriod;
-import io.minos.scenarios.run.Options;
 import io.minos.scenarios.run.Progress;
 import io.minos.scenarios.run.Run;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.schedule.Faults;
 import io.minos.scenarios.scenario.ScenarioCopy;
 import io.minos.scenarios.scenario.plan.Plan;
@@ -100,7 +100,7 @@ public final class RecoverySweep {
     private record Recorded(Judgement judgement, long originNanos) {}
 
     private final Plan plan;
-    private final Options options;
+    private final RunSpec spec;
     private final Limits limits;
     private final Baseline baseline;
     private final Path directory;
@@ -111,14 +111,14 @@ public final class RecoverySweep {
     private Predicate<String> isKnown = id -> false;
     private Optional<SweepResult> ended = Optional.empty();
 
-    /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
-    public RecoverySweep(Plan plan, Options options, Limits limits, Baseline baseline, Display display) {
+    /** @param spec of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
+    public RecoverySweep(Plan plan, RunSpec spec, Limits limits, Baseline baseline, Display display) {
         this.plan = plan;
-        this.options = options;
+        this.spec = spec;
         this.limits = limits;
         this.baseline = baseline;
         this.display = display;
-        directory = options.directory().resolveSibling("");
+        directory = spec.directory().resolveSibling("");
     }
 
     /**
@@ -135,18 +135,18 @@ public final class RecoverySweep {
     private Verdict recordAndSweep(ManagedCluster cluster) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         // If Minos is killed, the recorded run must not pass for the sweep.
-        new SweepResult(options.command(), List.of(), List.of(), List.of(), baseline).write(directory, false);
-        var trial = new RecoveryTrial(cluster, options);
+        new SweepResult(spec.command(), List.of(), List.of(), List.of(), baseline).write(directory, false);
+        var trial = new RecoveryTrial(cluster, spec);
         Recorded run = record(trial, display, isTimeUp);
         Judgement recorded = run.judgement();
         if (hasNewViolation(recorded)) {
             Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT));
-            Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
+            Run.report(spec.directory(), unswept, RunLogs.in(spec.directory()));
             Files.delete(directory.resolve(SweepResult.FILE));
             int exitCode = baseline.verdict(unswept).exitCode();
             new CommandSummary(SweepCheck.NAME).findings(Triage.of(unswept))
                     .add(SweepCheck.TEST, unswept.verdict().name(), exitCode, Headline.of(unswept).sentence(),
-                            options.directory().resolve(Reports.HTML))
+                            spec.directory().resolve(Reports.HTML))
                     .write(directory, unswept.verdict().name(), exitCode, NOT_SWEPT, display::print);
             return baseline.verdict(unswept);
         }
@@ -184,7 +184,7 @@ public final class RecoverySweep {
             display.conclude(ended.get().lines(directory), brief -> ended.get().describe(brief, directory));
             return;
         }
-        display.conclude(JudgementFile.read(options.directory().resolve(Reports.RESULT)), options.directory());
+        display.conclude(JudgementFile.read(spec.directory().resolve(Reports.RESULT)), spec.directory());
         display.print(NOT_SWEPT);
     }
 
@@ -220,7 +220,7 @@ public final class RecoverySweep {
         ManagedCluster cluster = trial.cluster();
         trial.disks().forEach(RecordedDisk::beginJournal);
         var originNanos = new AtomicLong();
-        Judgement judged = follower.follow(progress -> new Run(plan, trial.options(), cluster, (recorder, random) -> {
+        Judgement judged = follower.follow(progress -> new Run(plan, trial.spec(), cluster, (recorder, random) -> {
             progress.endLoadWhen(endsLoad);
             originNanos.set(((HistoryWriter) recorder).originNanos());
             return Faults.of(cluster.nemesis(recorder, random));
@@ -235,7 +235,7 @@ public final class RecoverySweep {
         for (RecordedDisk disk : trial.disks()) {
             journals.add(disk.endJournal());
         }
-        return Recording.ofRun(HistoryReader.read(Reports.history(trial.options().directory())), run.originNanos(),
+        return Recording.ofRun(HistoryReader.read(Reports.history(trial.spec().directory())), run.originNanos(),
                 journals);
     }
 
@@ -254,9 +254,9 @@ public final class RecoverySweep {
 
     private Verdict sweep(RecoveryTrial trial, Recording recording, Judgement recorded, Duration recordingTime)
             throws IOException, InterruptedException {
-        CrashOrder order = order(recording, options.seed());
+        CrashOrder order = order(recording, spec.seed());
         boolean isAimed = plan.scenario().sweepAt().isPresent();
-        var result = new SweepResult(options.command(), order.points().names(), notes(recording, trial),
+        var result = new SweepResult(spec.command(), order.points().names(), notes(recording, trial),
                 doubts(order.points(), trial, recorded), baseline);
         if (recorded.verdict() == Verdict.INVALID) {
             result.noteKnownViolation(Headline.of(recorded).sentence());
@@ -275,7 +275,7 @@ public final class RecoverySweep {
         FileTrees.delete(directory.resolve(JOBS));
         Optional<BuildObserver> build = trial.cluster().capability(BuildObserver.class);
         if (build.isPresent()) {
-            Reports.replace(options.directory().resolve(BuildObserver.LATER_RECORD),
+            Reports.replace(spec.directory().resolve(BuildObserver.LATER_RECORD),
                     build.get().facts(recording.history().run()).path(Provenance.BUILD) + "\n");
         }
         if (result.outcome() != Verdict.INVALID && !result.isInexact()) {
@@ -297,8 +297,8 @@ public final class RecoverySweep {
     /** Records a run with another seed on a further cluster, and adds its states to those of the sweep. */
     private void sweepBeside(int number, StateLedger ledger) throws Exception {
         Path run = Files.createDirectories(directory.resolve(Path.of(JOBS, Integer.toString(number), RECORDING)));
-        long seed = options.seed() + number - 1;
-        var own = new Options(plan.scenario(), seed, options.command(), run, false, false, options.timePerCheck());
+        long seed = spec.seed() + number - 1;
+        var own = spec.part(plan.scenario(), seed, run);
         ScenarioCopy.write(run, plan.scenario(), seed);
         ledger.say("Cluster " + number + " records a run of its own.");
         further.use(run, seed, cluster -> {

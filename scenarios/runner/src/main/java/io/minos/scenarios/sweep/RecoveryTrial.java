@@ -23,8 +23,8 @@ import io.minos.scenarios.logs.assertion.AssertionCollector;
 import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.os.build.BuildObserver;
 import io.minos.scenarios.process.GracePeriod;
-import io.minos.scenarios.run.Options;
 import io.minos.scenarios.run.Run;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.liveness.HangMonitor;
 import io.minos.scenarios.run.recovery.RestartedLoad;
 import io.minos.scenarios.scenario.ScenarioCopy;
@@ -44,9 +44,9 @@ import java.util.stream.Collectors;
 /**
  * Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers.
  *
- * @param options of the recorded run
+ * @param spec of the recorded run
  */
-record RecoveryTrial(ManagedCluster cluster, Options options) {
+record RecoveryTrial(ManagedCluster cluster, RunSpec spec) {
     /** A node that has exited so often seems to be in a crash loop. */
     private static final int EXITS_OF_STUCK_NODE = 3;
 
@@ -75,7 +75,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
             throws IOException, InterruptedException {
         Outcome prompt = perform(turn, directory, patience, Duration.ZERO);
         List<CheckResult> objections = objections(prompt.judgement());
-        Duration settle = options.scenario().promises().waitBeforeFinalReads();
+        Duration settle = spec.scenario().promises().waitBeforeFinalReads();
         boolean isDown = prompt.seemedStuck()
                 || objections.stream().anyMatch(check -> check.check().equals(RecoveryCheck.NAME));
         return settle.isZero() || isDown || objections.isEmpty() ? prompt : perform(turn, directory, patience, settle);
@@ -97,7 +97,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
             originNanos = writer.originNanos();
             ProcessIds ids = before.unusedIds();
             cluster.continueIn(writer, ids);
-            load = new RestartedLoad(options.scenario(), cluster, writer, ids, before.actions(), settle);
+            load = new RestartedLoad(spec.scenario(), cluster, writer, ids, before.actions(), settle);
             if (turn.recordsRecovery()) load.writeOnceMore();
             recover(load, patience, writer, turn.recording().history(), directory);
             RunEnd.record(writer, false);
@@ -105,7 +105,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
         deleteLogs();
         History history = Run.history(directory, Reports.history(directory));
         Judgement judgement = Run.judge(directory, history, RunLogs.in(directory),
-                new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().workloads()));
+                new Judge(Runnable::run, spec.timePerCheck()).withWorkloads(spec.scenario().workloads()));
         Set<String> exits = EventIndex.of(history).exits().stream()
                 .filter(exit -> exit.isUnexpected() && exit.nanos() > crashNanos)
                 .map(exit -> CrashPoints.withoutNumbers(exit.logged())).collect(Collectors.toSet());
@@ -118,7 +118,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
 
     private void recover(RestartedLoad load, Optional<Duration> patience, HistoryWriter writer, History recorded,
             Path directory) throws IOException, InterruptedException {
-        try (var assertions = AssertionCollector.open(options.directory())) {
+        try (var assertions = AssertionCollector.open(spec.directory())) {
             assertions.recordIn(writer);
             try {
                 cluster.launchAll();
@@ -163,7 +163,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
 
     /** Returns where the nodes write their logs. */
     Path nodes() {
-        return options.directory().resolve(RunLogs.NODES);
+        return spec.directory().resolve(RunLogs.NODES);
     }
 
     void copyLogs(Path directory) throws IOException {
@@ -197,8 +197,8 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
         }
         if (exact) {
             Run.report(directory, judgement, RunLogs.in(directory));
-            if (options.scenario().sweep().isZero()) { // Otherwise the run that sweeps saves its scenario.
-                ScenarioCopy.write(directory, options.scenario().withSweep(Duration.ofMinutes(1)), options.seed());
+            if (spec.scenario().sweep().isZero()) { // Otherwise the run that sweeps saves its scenario.
+                ScenarioCopy.write(directory, spec.scenario().withSweep(Duration.ofMinutes(1)), spec.seed());
             }
         } else {
             Files.delete(Reports.history(directory));

@@ -58,8 +58,8 @@ final class SweepJob {
         this.order = order;
         this.baseline = baseline;
         this.ledger = ledger;
-        directory = trial.options().directory().resolveSibling("");
-        Scenario scenario = trial.options().scenario();
+        directory = trial.spec().directory().resolveSibling("");
+        Scenario scenario = trial.spec().scenario();
         Duration setUp = Duration.ofNanos(run.loadNanos() - run.originNanos());
         stuck = new StuckStates<>(Collections.max(List.of(PATIENCE_MIN, setUp)).plus(scenario.timeout()), repeat -> {
             ledger.update(result -> result.skipRepeat(repeat.turn().crash()));
@@ -189,7 +189,7 @@ final class SweepJob {
 
     /** Returns why a state may lack changes that no crash within the guarantees would lose. */
     static Optional<String> mapped(Recording recording, RecoveryTrial trial) {
-        if (trial.options().scenario().promises().covers(FaultKind.POWER_CUT.text())) return Optional.empty();
+        if (trial.spec().scenario().promises().covers(FaultKind.POWER_CUT.text())) return Optional.empty();
         return recording.journals().stream().flatMap(one -> one.mapped().stream()).findFirst()
                 .map(file -> "Minos could not see when " + file
                         + " changed, so a state that fails is UNKNOWN and not INVALID.");

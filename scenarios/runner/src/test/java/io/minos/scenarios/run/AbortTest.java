@@ -97,7 +97,7 @@ class AbortTest {
                 hypothesis: "nothing happens"
                 abort: %s
                 """.formatted(abort);
-        var options = new Options(ScenarioFile.parse("test", yaml), 42, "./minos run", directory.resolve("run"), false, false, Duration.ofSeconds(60));
+        var options = new RunSpec(ScenarioFile.parse("test", yaml), 42, "./minos run").in(directory.resolve("run"));
         return PlainRun.perform(options, cluster, (recorder, random) -> faults, new Progress());
     }
 

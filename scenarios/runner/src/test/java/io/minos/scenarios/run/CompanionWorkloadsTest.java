@@ -194,7 +194,7 @@ class CompanionWorkloadsTest {
         Scenario scenario = ScenarioFile.parse("test", "name: memory\nconcurrency: 3\nrate: 300\nduration: "
                 + (workloads.equals(VANISHING) ? "1500ms" : "300ms") + "\nworkloads: [{kind: register}, " + workloads
                 + "]");
-        var options = new Options(scenario, 1, "", directory.resolve("run"), false, false, Duration.ofSeconds(60));
+        var options = new RunSpec(scenario, 1, "").in(directory.resolve("run"));
         return PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress());
     }
 

@@ -24,6 +24,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.run.recovery.FinalState;
 import io.minos.scenarios.run.recovery.NodeRecovery;
 import io.minos.scenarios.run.recovery.RestartedLoad;
+import io.minos.scenarios.scenario.RunOption;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ class DeadClusterTest {
     @Test
     void the_load_ends_when_a_majority_has_crashed_and_the_run_is_no_pass() throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\nduration: 10m\n");
-        var options = new Options(scenario, 1, "./minos run", directory, false, false, Duration.ofSeconds(30));
+        var options = new RunSpec(scenario, 1, "./minos run").in(directory).with(RunOption.CHECK_TIME, Duration.ofSeconds(30));
 
         Judgement judgement = PlainRun.perform(options, new Failing(2, 1), (recorder, random) -> new RunTest.Idle(),
                 new Progress());
@@ -204,7 +205,7 @@ class DeadClusterTest {
 
     private Judgement run(MemoryCluster cluster, String fields, boolean failFast, Progress progress) throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\n" + fields);
-        var options = new Options(scenario, 1, "./minos run", directory, false, failFast, Duration.ofSeconds(30));
+        var options = new RunSpec(scenario, 1, "./minos run").in(directory).with(RunOption.FAIL_FAST, failFast).with(RunOption.CHECK_TIME, Duration.ofSeconds(30));
         return PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), progress);
     }
 

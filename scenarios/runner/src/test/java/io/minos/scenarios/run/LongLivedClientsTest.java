@@ -62,7 +62,7 @@ class LongLivedClientsTest {
                 ScenarioFile.parse("test", "name: memory\nconcurrency: 3\nrate: 300\nduration: 300ms\nworkloads:"
                 + " [{kind: register}, {kind: watch, streams: 1, old: 0}, {kind: long-lived, watches: " + watches
                 + "}]");
-        var options = new Options(scenario, 1, "", directory.resolve("run"), false, false, Duration.ofSeconds(60));
+        var options = new RunSpec(scenario, 1, "").in(directory.resolve("run"));
 
         assertThat(PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress())
                 .checks())

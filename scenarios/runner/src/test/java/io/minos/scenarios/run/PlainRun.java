@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 final class PlainRun {
     private PlainRun() {}
 
-    static Judgement perform(Options options, SystemUnderTest system,
+    static Judgement perform(RunSpec options, SystemUnderTest system,
             BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress)
             throws IOException, InterruptedException {
         Plan plan = Plan.of(options.scenario(), new OperationsOffer(system::answers));

@@ -27,6 +27,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.run.MemoryCluster.Lie;
 import io.minos.scenarios.run.schedule.Faults;
+import io.minos.scenarios.scenario.RunOption;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
@@ -492,7 +493,7 @@ class RunTest {
     }
 
     private Judgement run(Scenario scenario, MemoryCluster cluster, BiFunction<Recorder, RandomGenerator, Faults> faults) throws Exception {
-        var options = new Options(scenario, 42, "./minos run", directory.resolve("run"), false, failFast, Duration.ofSeconds(60));
+        var options = new RunSpec(scenario, 42, "./minos run").in(directory.resolve("run")).with(RunOption.FAIL_FAST, failFast);
         return PlainRun.perform(options, cluster, faults, new Progress());
     }
 

@@ -131,7 +131,7 @@ class ScheduleTest {
 
     private Judgement run(String faults) throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: timed\nworkloads: [{kind: register}]\nduration: 60s\nfaults: [" + faults + "]");
-        var options = new Options(scenario, 42, "./minos run", directory, false, false, Duration.ofSeconds(60));
+        var options = new RunSpec(scenario, 42, "./minos run").in(directory);
         return new Run(Plan.of(scenario, new OperationsOffer(f -> true)), options, new MemoryCluster(), load,
                 (recorder, random) -> new Noting(), new Progress()).by(load).perform();
     }

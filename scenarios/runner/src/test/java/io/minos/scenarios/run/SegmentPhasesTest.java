@@ -38,6 +38,7 @@ import io.minos.scenarios.cluster.node.NodeInspection;
 import io.minos.scenarios.run.hold.Hold;
 import io.minos.scenarios.run.hold.HoldOption;
 import io.minos.scenarios.run.segment.SegmentJudge;
+import io.minos.scenarios.scenario.RunOption;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.plan.OperationsOffer;
@@ -90,7 +91,7 @@ class SegmentPhasesTest {
         }
 
         Judgement runTwoSegments(boolean failFast) throws IOException, InterruptedException {
-            var options = new Options(scenario, 1, "./minos run", directory, false, failFast, TIME_PER_CHECK);
+            var options = new RunSpec(scenario, 1, "./minos run").in(directory).with(RunOption.FAIL_FAST, failFast).with(RunOption.CHECK_TIME, TIME_PER_CHECK);
             Plan plan = Plan.of(scenario, new OperationsOffer(this::answers));
             return new LongRun(plan, options, 2, this, progress, line -> { }).perform();
         }

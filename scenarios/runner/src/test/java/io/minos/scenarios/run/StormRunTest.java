@@ -21,6 +21,7 @@ import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
 import io.minos.scenarios.run.schedule.Faults;
+import io.minos.scenarios.scenario.RunOption;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class StormRunTest {
         };
         Scenario scenario = ScenarioFile.parse("test", "name: storm\nworkloads: [{kind: register}, {kind: set}]\n"
                 + "storm: {kinds: [pause], rate: 20, for: 1ms..50ms, round: 500ms, calm: 300ms}\nduration: " + duration);
-        var options = new Options(scenario, 42, "./minos run", directory, false, true, Duration.ofSeconds(60));
+        var options = new RunSpec(scenario, 42, "./minos run").in(directory).with(RunOption.FAIL_FAST, true);
         return PlainRun.perform(options, cluster, (recorder, random) -> faults(new FaultJournal(recorder), afterHeal),
                 new Progress());
     }

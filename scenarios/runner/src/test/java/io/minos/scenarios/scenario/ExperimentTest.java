@@ -28,7 +28,7 @@ class ExperimentTest {
 
         assertThat(scenario.experiment()).isNotEqualTo(Experiment.NONE);
         assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
-        assertThat(Overrides.none().apply(scenario).experiment()).isEqualTo(scenario.experiment());
+        assertThat(new Overrides(RunOptions.NONE).apply(scenario).experiment()).isEqualTo(scenario.experiment());
     }
 
     @Test

@@ -29,7 +29,7 @@ class HostsTest {
         Scenario scenario = ScenarioFile.parse("far.yaml", REST.replace("FAULT", "kill"));
         Hosts two = Hosts.parse("--hosts", "{n1: ssh a, n2: ssh b}");
 
-        assertThat(Overrides.none().on(Optional.of(two)).apply(scenario).cluster()).extracting(Scenario.Cluster::nodes, Scenario.Cluster::hosts).containsExactly(2, Optional.of(two));
+        assertThat(new Overrides(RunOptions.NONE.with(RunOption.HOSTS, "{n1: ssh a, n2: ssh b}")).apply(scenario).cluster()).extracting(Scenario.Cluster::nodes, Scenario.Cluster::hosts).containsExactly(2, Optional.of(two));
     }
 
     @ParameterizedTest

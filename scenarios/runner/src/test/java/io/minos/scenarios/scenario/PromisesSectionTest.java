@@ -7,7 +7,6 @@ import io.minos.checker.check.Guarantees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,12 +69,11 @@ class PromisesSectionTest {
     void a_scenario_takes_the_promises_of_the_file_that_describes_its_target(@TempDir Path directory)
             throws IOException {
         Path store = Files.writeString(directory.resolve("store.yaml"), HEAD + "promises: {reads: eventual}");
-        var target = new Overrides(Optional.of("program:" + store), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty());
+        var target = RunOptions.NONE.with(RunOption.TARGET, "program:" + store);
 
-        assertThat(target.apply(ScenarioFile.parse("plain.yaml", HEAD)).promises().reads())
+        assertThat(new Overrides(target).apply(ScenarioFile.parse("plain.yaml", HEAD)).promises().reads())
                 .isEqualTo(Guarantees.Reads.EVENTUAL);
-        assertThat(target.apply(ScenarioFile.parse("own.yaml", HEAD + "promises: {}")).promises().reads())
+        assertThat(new Overrides(target).apply(ScenarioFile.parse("own.yaml", HEAD + "promises: {}")).promises().reads())
                 .isEqualTo(Guarantees.Reads.LINEARIZABLE);
     }
 }

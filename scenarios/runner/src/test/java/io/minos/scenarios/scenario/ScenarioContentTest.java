@@ -6,7 +6,6 @@ import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.scenario.plan.Plan;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ScenarioContentTest {
@@ -14,8 +13,7 @@ class ScenarioContentTest {
     private static final String CONTENT = ScenarioContent.of(KILLS, KILLS);
 
     private static Scenario on(String target, int nodes) {
-        return new Overrides(Optional.of(target), Optional.of(nodes), Optional.of(Duration.ofSeconds(7)),
-                Optional.of(50.0), Optional.of(2)).apply(KILLS);
+        return new Overrides(RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes).with(RunOption.TIME_LIMIT, Duration.ofSeconds(7)).with(RunOption.RATE, 50.0).with(RunOption.CONCURRENCY, 2)).apply(KILLS);
     }
 
     private static String contentOf(String yaml) {

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -248,8 +247,7 @@ class ScenarioFileTest {
     void the_command_line_overrides_the_file_and_stretches_the_faults() {
         Scenario scenario = ScenarioFile.parse("f.yaml",
                 SMALL + "duration: 40s\nfaults: [{kind: kill, at: 10s, for: 4s}, {kind: pause, afterOperations: 5, for: 2s}]\n");
-        Scenario changed = new Overrides(Optional.of("etcd"), Optional.of(5), Optional.of(Overrides.duration("20")),
-                Optional.of(50.0), Optional.of(3)).apply(scenario);
+        Scenario changed = new Overrides(RunOptions.NONE.with(RunOption.TARGET, "etcd").with(RunOption.NODES, 5).with(RunOption.TIME_LIMIT, RunOptions.duration("20")).with(RunOption.RATE, 50.0).with(RunOption.CONCURRENCY, 3)).apply(scenario);
 
         assertThat(changed.cluster().target()).hasToString("etcd");
         assertThat(changed.cluster().nodes()).isEqualTo(5);
@@ -257,7 +255,7 @@ class ScenarioFileTest {
         assertThat(changed.concurrency()).isEqualTo(3);
         assertThat(changed.faults()).extracting(FaultSpec::trigger).containsExactly(new Trigger.After(Duration.ofSeconds(5)), new Trigger.Operations(5));
         assertThat(changed.faults()).extracting(FaultSpec::duration).containsExactly(Duration.ofSeconds(2), Duration.ofSeconds(1));
-        assertThat(Overrides.none().apply(scenario)).isEqualTo(scenario);
+        assertThat(new Overrides(RunOptions.NONE).apply(scenario)).isEqualTo(scenario);
     }
 
     @Test
@@ -270,17 +268,16 @@ class ScenarioFileTest {
     }
 
     private static FaultSpec scaled(Scenario scenario, String duration) {
-        return new Overrides(Optional.empty(), Optional.empty(), Optional.of(Overrides.duration(duration)), Optional.empty(), Optional.empty())
-                .apply(scenario).faults().get(0);
+        return new Overrides(RunOptions.NONE.with(RunOption.TIME_LIMIT, RunOptions.duration(duration))).apply(scenario).faults().get(0);
     }
 
     @Test
     void an_override_that_is_not_allowed_is_one_line() {
         Scenario scenario = ScenarioFile.parse("f.yaml", SMALL);
 
-        assertThatThrownBy(() -> new Overrides(Optional.empty(), Optional.of(20), Optional.empty(), Optional.empty(), Optional.empty()).apply(scenario))
+        assertThatThrownBy(() -> new Overrides(RunOptions.NONE.with(RunOption.NODES, 20)).apply(scenario))
                 .isInstanceOf(ScenarioException.class).hasMessage("nodes must be 1 to 9, not 20");
-        assertThatThrownBy(() -> Overrides.duration("soon")).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> RunOptions.duration("soon")).isInstanceOf(ScenarioException.class)
                 .hasMessage("\"soon\" is not a duration; write 500ms, 10s or 2m");
     }
 }

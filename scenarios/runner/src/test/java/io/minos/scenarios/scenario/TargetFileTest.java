@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.scenarios.hunt.draw.Feature;
 import io.minos.scenarios.launch.DrawnRuns;
 import io.minos.scenarios.launch.RunEnvironment;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.scenario.plan.Plan;
 import io.minos.scenarios.store.Stores;
@@ -41,18 +41,14 @@ class TargetFileTest {
                 "name: s\ncluster: {" + cluster + "}\nworkloads: [{kind: register}]\n" + more).toString();
     }
 
-    private static RunRequest run() {
-        return new RunRequest(ENVIRONMENT);
-    }
-
     @Test
     void the_option_and_the_field_both_bring_the_whole_store() throws IOException {
         String target = store(SIX);
         String fault = "faults: [{kind: kill, target: n6}]";
 
-        assertThat(List.of(run().target(target).scenario("kills"),
-                run().scenario(scenario("target: '" + target + "'", fault)),
-                run().target(target).scenario(scenario("start: other, adapter: cat, nodes: 2", fault))))
+        assertThat(List.of(new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target)).scenario("kills"),
+                new RunPlanner(ENVIRONMENT, RunOptions.NONE).scenario(scenario("target: '" + target + "'", fault)),
+                new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target)).scenario(scenario("start: other, adapter: cat, nodes: 2", fault))))
                 .allSatisfy(scenario -> {
                     assertThat(scenario.cluster()).isEqualTo(new Scenario.Cluster(StoreTarget.parse(target), 6,
                             Map.of("sync", "always", "cache", "1"), 2L << 30, Optional.of(new Hosts(List.of()))));
@@ -64,28 +60,28 @@ class TargetFileTest {
     void the_scenario_overrides_the_store_and_an_option_overrides_both() throws IOException {
         String file = scenario("target: '" + store(SIX) + "', nodes: 3, flags: {sync: never}",
                 "promises: {reads: linearizable}");
-        Scenario scenario = run().set(Map.of("cache", "9")).scenario(file);
+        Scenario scenario = new RunPlanner(ENVIRONMENT, RunOptions.NONE.setting(Map.of("cache", "9"))).scenario(file);
 
         assertThat(scenario.cluster().nodes()).isEqualTo(3);
         assertThat(scenario.cluster().flags()).isEqualTo(Map.of("sync", "never", "cache", "9"));
         assertThat(scenario.promises().reads()).hasToString("linearizable");
-        assertThat(run().nodes(4).scenario(file).cluster().nodes()).isEqualTo(4);
-        assertThat(run().target("reference").scenario(file).cluster().hosts()).isEmpty();
+        assertThat(new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.NODES, 4)).scenario(file).cluster().nodes()).isEqualTo(4);
+        assertThat(new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, "reference")).scenario(file).cluster().hosts()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"default, 6, 6", "default, 2, 2", "storm, 6, 6", "storm, 3, 5", "storm, 1, 1", "storm, 1..5, 5",
         "kills, 1..5, 3", "kills, 4..5, 4", "kills, {size}, 2"})
     void a_built_in_scenario_fits_its_nodes_to_the_store(String name, String allowed, int nodes) throws IOException {
-        assertThat(run().target(store("nodes: " + allowed)).scenario(name).cluster().nodes()).isEqualTo(nodes);
+        assertThat(new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, store("nodes: " + allowed))).scenario(name).cluster().nodes()).isEqualTo(nodes);
     }
 
     @Test
     void fewer_nodes_take_the_first_hosts_and_the_plan_says_that_they_are_fewer() throws IOException {
         String target = store("hosts: {n1: env a=1, n2: env a=2}");
-        Scenario one = run().target(target).nodes(1).scenario(scenario("", ""));
+        Scenario one = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, 1)).scenario(scenario("", ""));
 
-        assertThat(run().target(target).scenario("kills").cluster().nodes()).isEqualTo(2);
+        assertThat(new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target)).scenario("kills").cluster().nodes()).isEqualTo(2);
         assertThat(one.cluster().hosts().orElseThrow().places()).map(Hosts.Place::run).containsExactly("env a=1");
         assertThat(Plan.of(one, Stores.program(target), false).differences())
                 .contains("The store's file says nodes: 2, and this run has 1.");
@@ -95,14 +91,14 @@ class TargetFileTest {
     void a_maelstrom_program_brings_its_nodes() throws IOException {
         String file = scenario("nodes: 25, maelstrom: {command: cat, workload: echo}", "");
 
-        assertThat(run().target("maelstrom:" + file).scenario("partitions").cluster().nodes()).isEqualTo(25);
+        assertThat(new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, "maelstrom:" + file)).scenario("partitions").cluster().nodes()).isEqualTo(25);
     }
 
     @Test
     void a_hunt_draws_from_the_range_of_the_store() throws IOException {
         String file = scenario("target: '" + store("nodes: 4..5") + "'", "");
 
-        assertThat(DrawnRuns.of(ENVIRONMENT, Optional.of(file), List.of(), Overrides.none(), false, false).described()
+        assertThat(DrawnRuns.of(ENVIRONMENT, Optional.of(file), List.of(), RunOptions.NONE).described()
                 .possible()).filteredOn(feature -> feature.dimension().equals(Feature.NODES)).map(Feature::value)
                 .containsExactly("4", "5");
     }
@@ -111,7 +107,7 @@ class TargetFileTest {
     void the_flags_of_the_store_leave_a_built_in_scenario_the_same_for_a_gate() throws IOException {
         Scenario kills = Catalogue.scenario("kills");
 
-        assertThat(ScenarioContent.of(kills, run().target(store(SIX)).scenario("kills")))
+        assertThat(ScenarioContent.of(kills, new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, store(SIX))).scenario("kills")))
                 .isEqualTo(ScenarioContent.of(kills, kills));
     }
 
@@ -119,6 +115,6 @@ class TargetFileTest {
     void a_mistake_is_reported_with_its_line_in_the_file_of_the_store() throws IOException {
         String file = scenario("target: '" + store("nodes: many") + "'", "");
 
-        assertThatThrownBy(() -> run().scenario(file)).hasMessageContainingAll("kv.yaml line 4", "cluster.nodes");
+        assertThatThrownBy(() -> new RunPlanner(ENVIRONMENT, RunOptions.NONE).scenario(file)).hasMessageContainingAll("kv.yaml line 4", "cluster.nodes");
     }
 }

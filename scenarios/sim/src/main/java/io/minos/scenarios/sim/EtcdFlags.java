@@ -1,7 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.util.List;
@@ -86,7 +86,7 @@ final class EtcdFlags {
     private long watchProgress(long otherwise) {
         String interval = flags.get(WATCH_PROGRESS);
         try {
-            return interval == null ? otherwise : Overrides.duration(interval).toNanos();
+            return interval == null ? otherwise : RunOptions.duration(interval).toNanos();
         } catch (ScenarioException malformed) {
             throw new IllegalArgumentException("cluster.flags." + WATCH_PROGRESS + ": " + malformed.getMessage());
         }

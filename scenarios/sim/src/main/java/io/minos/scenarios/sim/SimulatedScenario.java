@@ -8,6 +8,7 @@ import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -68,8 +69,8 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     }
 
     /** @throws io.minos.scenarios.scenario.ScenarioException when a value is not allowed */
-    public SimulatedScenario with(Overrides overrides) {
-        Scenario changed = overrides.apply(scenario);
+    public SimulatedScenario with(RunOptions overrides) {
+        Scenario changed = new Overrides(overrides).apply(scenario);
         WorldOptions ofThatSize = new WorldOptions(changed.cluster().nodes(), world.net(), world.disk(), world.clocks(), world.node());
         return new SimulatedScenario(changed, ofThatSize, settleWithin, leases, changed.hasUsers() ? 0 : users,
                 askProgressEvery, operationsMax, overrides.duration().isPresent() ? 0 : extensionsMax);

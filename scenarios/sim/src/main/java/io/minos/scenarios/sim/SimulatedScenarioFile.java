@@ -14,7 +14,7 @@ import io.minos.format.YamlOutput;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -51,7 +51,7 @@ public final class SimulatedScenarioFile {
     }
 
     /** As {@link #find(String)}, with the command line's changes; also refuses a fault that could never be injected. */
-    public static SimulatedScenario find(String fileOrName, Overrides overrides) {
+    public static SimulatedScenario find(String fileOrName, RunOptions overrides) {
         SimulatedScenario changed = find(fileOrName).with(overrides);
         String yaml = Catalogue.text(fileOrName);
         return ScenarioException.located(yaml, () -> {

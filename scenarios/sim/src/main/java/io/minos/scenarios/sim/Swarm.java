@@ -3,7 +3,7 @@ package io.minos.scenarios.sim;
 import io.minos.node.sim.Randomness;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.hunt.draw.Dice;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 
@@ -25,11 +25,11 @@ public final class Swarm {
     private Swarm() {}
 
     public static SimulatedScenario draw(long seed) {
-        return draw(seed, Overrides.none());
+        return draw(seed, RunOptions.NONE);
     }
 
     /** What is overridden changes nothing else that is drawn, but for the faults, which fit the size and the duration. */
-    public static SimulatedScenario draw(long seed, Overrides overrides) {
+    public static SimulatedScenario draw(long seed, RunOptions overrides) {
         Randomness randomness = new Randomness(seed);
         Dice dice = new Dice(randomness.stream("swarm-focus", 0));
         Focus focus = dice.oneOf(Focus.values());

@@ -3,9 +3,9 @@ package io.minos.scenarios.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +30,7 @@ class InterruptedHistoryTest {
     @MethodSource("seeds")
     @Tag("long")
     void no_prefix_of_a_correct_history_has_a_violation(long seed) {
-        SimulatedScenario scenario = Swarm.draw(seed, new Overrides(Optional.empty(), Optional.empty(),
-                Optional.of(Duration.ofSeconds(15)), Optional.empty(), Optional.empty()));
+        SimulatedScenario scenario = Swarm.draw(seed, RunOptions.NONE.with(RunOption.TIME_LIMIT, Duration.ofSeconds(15)));
         Played played = SimulatedRun.play(scenario, seed);
         assertThat(played.violation()).isEmpty();
         History whole = History.of(played.history());

@@ -7,22 +7,22 @@ import io.minos.checker.rule.lease.LockWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SwarmTest {
     private static final List<SimulatedScenario> MANY = IntStream.range(0, 600).mapToObj(Swarm::draw).toList();
 
-    private static Overrides overrides(Integer nodes, Duration duration, Double rate) {
-        return new Overrides(Optional.empty(), Optional.ofNullable(nodes), Optional.ofNullable(duration), Optional.ofNullable(rate), Optional.empty());
+    private static RunOptions overrides(Integer nodes, Duration duration, Double rate) {
+        return RunOptions.NONE.with(RunOption.NODES, nodes).with(RunOption.TIME_LIMIT, duration).with(RunOption.RATE, rate);
     }
 
     @Test
@@ -96,7 +96,7 @@ class SwarmTest {
         assertThat(changed.world().net()).isEqualTo(drawn.world().net());
         assertThat(changed.world().node()).isEqualTo(drawn.world().node());
         assertThat(changed.scenario().workloads()).isEqualTo(drawn.scenario().workloads());
-        assertThat(Swarm.draw(11, Overrides.none())).isEqualTo(drawn);
+        assertThat(Swarm.draw(11, RunOptions.NONE)).isEqualTo(drawn);
     }
 
     @Test

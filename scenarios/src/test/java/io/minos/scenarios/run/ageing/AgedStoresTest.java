@@ -16,9 +16,10 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.launch.RunControl;
 import io.minos.scenarios.launch.RunEnvironment;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.run.RunActivity;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioCopy;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -72,7 +73,7 @@ class AgedStoresTest {
     private Judgement replay(Path file, Path out) throws IOException {
         var console = new StringWriter();
         try {
-            return new RunRequest(new RunEnvironment() {}).unsegmented(file.toString(), 1).perform(
+            return new RunPlanner(new RunEnvironment() {}, RunOptions.NONE).unsegmented(file.toString(), 1).perform(
                     Files.createDirectories(out), new PrintWriter(console), new RunControl(() -> { }, () -> false,
                             id -> false, Optional.empty(), Optional.empty(), new RunActivity(System::nanoTime),
                             states));

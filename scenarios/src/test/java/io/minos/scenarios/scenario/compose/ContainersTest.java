@@ -9,7 +9,7 @@ import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.launch.DrawnRuns;
 import io.minos.scenarios.launch.RunEnvironment;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +170,7 @@ class ContainersTest {
     static final class DescribedHunt {
         public static void main(String[] arguments) {
             HuntSubject hunt = DrawnRuns.of(new RunEnvironment() {}, Optional.of(arguments[0]),
-                    List.of(arguments).subList(1, arguments.length), Overrides.none(), false, false).described();
+                    List.of(arguments).subList(1, arguments.length), RunOptions.NONE).described();
             boolean upgrades = hunt.possible().stream().anyMatch(feature -> feature.toString().contains("upgrade"));
             System.out.println("upgrades " + upgrades + " " + hunt.sha256());
         }

@@ -3,7 +3,8 @@ package io.minos.scenarios.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -88,7 +89,7 @@ class DeterminismTest {
     }
 
     private static SimulatedScenario scenario(long seed) {
-        return Swarm.draw(seed, new Overrides(Optional.empty(), Optional.of(NODES), Optional.of(Duration.ofSeconds(Long.parseLong(SECONDS))), Optional.empty(), Optional.empty()));
+        return Swarm.draw(seed, RunOptions.NONE.with(RunOption.NODES, NODES).with(RunOption.TIME_LIMIT, Duration.ofSeconds(Long.parseLong(SECONDS))));
     }
 
     private static Path java(Path home) {

@@ -6,7 +6,7 @@ import io.minos.scenarios.bench.LinearBench;
 import io.minos.scenarios.cli.check.SubjectOptions;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.launch.console.ExitCodes;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +103,7 @@ final class BenchCheckerCommand extends Subcommand {
         if (!values.stream().allMatch(n -> n >= 0)) throw new ScenarioException("--values must be 0 or more");
         if (!indefinite.stream().allMatch(percent -> percent >= 0 && percent < 100)) throw new ScenarioException("--indefinite must be from 0 to below 100");
         List<Double> fractions = indefinite.stream().map(percent -> percent / 100).toList();
-        var plan = new LinearBench.Plan(operations, clients, fractions, keys, values, histories, Overrides.duration(limit), logs, Overrides.duration(warmUp), seed);
+        var plan = new LinearBench.Plan(operations, clients, fractions, keys, values, histories, RunOptions.duration(limit), logs, RunOptions.duration(warmUp), seed);
         List<ConsistencyModel> wanted = SubjectOptions.consistencyModels("--levels", levels);
         if (!IsolationBench.levels().containsAll(wanted)) throw new ScenarioException("--levels must be among " + IsolationBench.levels());
         if (transactions != null && transactions < 1) throw new ScenarioException("--transactions must be positive");
@@ -119,7 +119,7 @@ final class BenchCheckerCommand extends Subcommand {
 
     private boolean measure(List<ConsistencyModel> wanted) throws IOException {
         var bench = new IsolationBench(transactions == null ? OptionalInt.empty() : OptionalInt.of(transactions),
-                isGiven(List.of("--limit")) ? Overrides.duration(limit) : LEVEL_LIMIT, seed);
+                isGiven(List.of("--limit")) ? RunOptions.duration(limit) : LEVEL_LIMIT, seed);
         if (export != null) {
             Files.createDirectories(export);
             for (ConsistencyModel level : wanted) bench.export(level, export.resolve(level + ".edn"));

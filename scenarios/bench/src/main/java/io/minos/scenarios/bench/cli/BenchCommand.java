@@ -1,7 +1,7 @@
 package io.minos.scenarios.bench.cli;
 
 import io.minos.scenarios.bench.Bench;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
@@ -47,7 +47,7 @@ public final class BenchCommand extends StoreBenchCommand {
         PrintWriter terminal = terminal();
         Map<String, StoreProgram> binaries = binaries(stores, terminal);
         try (var scratch = new ScratchDirectory(out)) {
-            var plan = new Bench.Plan(nodes, clients, rounds, Overrides.duration(round), Overrides.duration(warmUp), scratch.path, seed);
+            var plan = new Bench.Plan(nodes, clients, rounds, RunOptions.duration(round), RunOptions.duration(warmUp), scratch.path, seed);
             new Bench(plan, binaries, terminal::println).run();
         }
         return 0;

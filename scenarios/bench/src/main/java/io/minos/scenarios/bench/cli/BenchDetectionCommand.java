@@ -10,7 +10,7 @@ import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.launch.console.Interruption;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.search.MutantSearch;
 import java.io.IOException;
@@ -139,6 +139,6 @@ final class BenchDetectionCommand extends Subcommand {
                 given.add(DetectionSubject.planted(bug, aside));
             }
         });
-        return new DetectionPlan(new SearchMethod(fixed, seed, passed), given, published, Overrides.duration(timeLimit));
+        return new DetectionPlan(new SearchMethod(fixed, seed, passed), given, published, RunOptions.duration(timeLimit));
     }
 }

@@ -3,9 +3,10 @@ package io.minos.scenarios.bench.cli;
 import io.minos.scenarios.bench.arrivals.ArrivalBench;
 import io.minos.scenarios.bench.grpc.DriverBench;
 import io.minos.scenarios.cli.common.Subcommand;
-import io.minos.scenarios.launch.RunRequest;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -79,8 +80,8 @@ final class BenchDriverCommand extends Subcommand {
         if (rounds < 1 || clients < 1 || clients > Scenario.CONCURRENCY_MAX) {
             throw new ScenarioException("--rounds must be positive, and --clients 1 to " + Scenario.CONCURRENCY_MAX);
         }
-        Duration eachRound = Overrides.duration(round);
-        Duration eachWarmUp = Overrides.duration(warmUp);
+        Duration eachRound = RunOptions.duration(round);
+        Duration eachWarmUp = RunOptions.duration(warmUp);
         boolean isNone = store.equals(ArrivalBench.STORE);
         for (String option : isNone ? List.of("--nodes", "--clients", "--workload") : List.of("--rate", "--open")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -95,8 +96,7 @@ final class BenchDriverCommand extends Subcommand {
             }
             return 0;
         }
-        Scenario scenario = new RunRequest(ENVIRONMENT).nodes(nodes).rate(Rate.MAX).concurrency(clients)
-                .workloads(workloads).scenario("smoke");
+        Scenario scenario = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.NODES, nodes).with(RunOption.RATE, Rate.MAX).with(RunOption.CONCURRENCY, clients).with(RunOption.WORKLOAD, workloads)).scenario("smoke");
         PrintWriter terminal = terminal();
         StoreProgram program = StoreBenchCommand.binaries(List.of(store), terminal).get(store);
         try (var scratch = new ScratchDirectory(out)) {

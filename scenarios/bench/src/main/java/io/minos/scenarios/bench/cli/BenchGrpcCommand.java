@@ -3,7 +3,7 @@ package io.minos.scenarios.bench.cli;
 import io.minos.scenarios.bench.grpc.GrpcBench;
 import io.minos.scenarios.bench.grpc.Plan;
 import io.minos.scenarios.bench.grpc.Work;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
@@ -86,7 +86,7 @@ final class BenchGrpcCommand extends StoreBenchCommand {
     private Plan plan(Path directory) {
         List<Work> works = this.works.stream().map(BenchGrpcCommand::work).toList();
         return quick ? new Plan(List.of(1), works, List.of(64), connections, 1, Duration.ofSeconds(40), Duration.ofSeconds(12), watchRate, tls, auth, directory, seed)
-                : new Plan(nodes, works, clients, connections, rounds, Overrides.duration(timeLimit), Overrides.duration(warmUp), watchRate, tls, auth, directory, seed);
+                : new Plan(nodes, works, clients, connections, rounds, RunOptions.duration(timeLimit), RunOptions.duration(warmUp), watchRate, tls, auth, directory, seed);
     }
 
     private static Work work(String name) {

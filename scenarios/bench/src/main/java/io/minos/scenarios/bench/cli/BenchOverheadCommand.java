@@ -3,7 +3,7 @@ package io.minos.scenarios.bench.cli;
 import io.minos.scenarios.bench.overhead.OverheadBench;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.store.StoreProgram;
@@ -47,7 +47,7 @@ final class BenchOverheadCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        Duration load = Overrides.duration(round);
+        Duration load = RunOptions.duration(round);
         if (rounds < 1 || load.compareTo(LOAD_MIN) < 0) {
             throw new ScenarioException("--rounds must be positive, and --round at least " + LOAD_MIN.toSeconds() + "s");
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.minos.scenarios.launch.Destination;
-import io.minos.scenarios.launch.RunSeries;
+import io.minos.scenarios.launch.PlannedRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +32,7 @@ class RecordedMutationsTest {
                 .map(run -> dynamicTest(run.getKey(), () -> mutate(run.getKey(), run.getValue().apply(SEED))));
     }
 
-    private void mutate(String name, RunSeries.Part planned) throws IOException {
+    private void mutate(String name, PlannedRun planned) throws IOException {
         Path run = Files.createTempDirectory(directory, "run");
         var printed = new StringWriter();
         assertThat(planned.perform(Destination.empty(run), new PrintWriter(printed)).exitCode()).as("%s", printed)

@@ -6,12 +6,14 @@ import io.minos.scenarios.cli.common.CommandLineEnvironment;
 import io.minos.scenarios.cluster.maelstrom.Weather;
 import io.minos.scenarios.launch.MaelstromFront;
 import io.minos.scenarios.launch.MaelstromSession;
-import io.minos.scenarios.launch.RunRequest;
-import io.minos.scenarios.launch.RunSeries;
+import io.minos.scenarios.launch.PlannedRun;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.run.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.run.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.run.maelstrom.workload.Workloads;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Template;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +57,8 @@ final class TrueRuns {
     private TrueRuns() {}
 
     /** Returns the runs by their names. Each is planned when it is given its seed. */
-    static Map<String, LongFunction<RunSeries.Part>> planned(Path directory) throws IOException {
-        Map<String, LongFunction<RunSeries.Part>> runs = new LinkedHashMap<>();
+    static Map<String, LongFunction<PlannedRun>> planned(Path directory) throws IOException {
+        Map<String, LongFunction<PlannedRun>> runs = new LinkedHashMap<>();
         Path example = Path.of("../../examples/http-store").toAbsolutePath().normalize();
         String adapter = Stream.of("start: python3 " + NextCommands.quoted(example.resolve("store.py").toString())
                         + " --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}",
@@ -85,12 +87,12 @@ final class TrueRuns {
                 "name: mutations\n" + cluster + LOAD + (paused.isEmpty() ? "" : TIMEOUTS.formatted(paused))).toString();
     }
 
-    private static LongFunction<RunSeries.Part> run(String file, String target, Integer nodes) {
-        return seed -> new RunRequest(CommandLineEnvironment.INSTANCE).target(target).nodes(nodes)
+    private static LongFunction<PlannedRun> run(String file, String target, Integer nodes) {
+        return seed -> new RunPlanner(CommandLineEnvironment.INSTANCE, RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes))
                 .unsegmented(file, seed);
     }
 
-    private static LongFunction<RunSeries.Part> maelstrom(String workload, boolean partitions) {
+    private static LongFunction<PlannedRun> maelstrom(String workload, boolean partitions) {
         String program = JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                 "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
         var nodes = new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),

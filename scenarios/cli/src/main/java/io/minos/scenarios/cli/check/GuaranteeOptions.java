@@ -14,7 +14,7 @@ import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.scenarios.run.maelstrom.MaelstromHistory;
 import io.minos.scenarios.run.maelstrom.MaelstromJudge;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.profile.KindNames;
 import java.util.Arrays;
@@ -98,7 +98,7 @@ public final class GuaranteeOptions {
         boolean isUnstated = consistency == null && (stated.isolationUnstated() || isolation != stated.isolation());
         boolean isDurable = Objects.requireNonNullElse(durable, stated.durable());
         new Guarantees(wanted, isolation, isDurable, stated.faults(),
-                settle == null ? stated.settle() : Overrides.durationOrZero(settle), true, List.of(), stated.replicas(),
+                settle == null ? stated.settle() : RunOptions.durationOrZero(settle), true, List.of(), stated.replicas(),
                 losingKinds(stated, isDurable), List.of(), isUnstated).writeTo(run);
         if (!isolation.forbids(Phenomenon.LOST_UPDATE)) skipGuardedUpdates(history, run);
     }

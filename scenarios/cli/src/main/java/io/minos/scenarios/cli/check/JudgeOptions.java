@@ -15,7 +15,7 @@ import io.minos.checker.model.Span;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.scenarios.run.judge.InstalledKnossos;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.time.Duration;
 import java.util.List;
@@ -166,12 +166,12 @@ final class JudgeOptions {
     }
 
     Duration time() {
-        return timeLimit != null ? Overrides.duration(timeLimit) : Duration.ofMillis(Math.max(TIME_LIMIT_MILLIS, searchMillis));
+        return timeLimit != null ? RunOptions.duration(timeLimit) : Duration.ofMillis(Math.max(TIME_LIMIT_MILLIS, searchMillis));
     }
 
     /** Of one of the searches that go on at a time. */
     private long words(String size) {
-        long bytes = Overrides.size("--memory", size);
+        long bytes = RunOptions.size("--memory", size);
         long heap = Runtime.getRuntime().maxMemory();
         if (bytes > heap) {
             throw new ScenarioException("--memory " + size + " is more than the heap of " + (heap >> 20) + " MiB, which MINOS_JAVA_OPTS=-Xmx… makes larger");

@@ -17,7 +17,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ public final class LevelsCommand extends StoreCommand {
     }
 
     private static Budget budget(String time) {
-        return new Budget(System::nanoTime, Overrides.duration(time).toNanos(),
+        return new Budget(System::nanoTime, RunOptions.duration(time).toNanos(),
                 Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
     }
 

@@ -6,10 +6,12 @@ import io.minos.scenarios.cli.common.SetOption;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.launch.AttachedRun;
 import io.minos.scenarios.launch.Destination;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.launch.RunPlanner;
-import io.minos.scenarios.launch.RunRequest;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.os.terminal.PlainText;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,9 +69,9 @@ final class StoreLevels {
      */
     StoreLevelsText run(@Nullable String load, Function<Path, LevelsText> analysis, PrintWriter progress)
             throws IOException {
-        long used = seed == null ? RunRequest.freshSeed() : seed;
+        long used = seed == null ? RunPlanner.freshSeed() : seed;
         Map<String, RunPlanner.Planned> plans = new LinkedHashMap<>();
-        levels().forEach(level -> plans.put(level, request(level, load).plan(SCENARIO, progress::println)));
+        levels().forEach(level -> plans.put(level, planner(level, load).plan(SCENARIO, progress::println)));
         Path parent = RunSeries.directory("levels-" + used, out);
         Files.deleteIfExists(parent.resolve(Destination.LOG)); // Each run has its own log.
         List<StoreLevelsText.LevelRun> runs = new ArrayList<>();
@@ -77,7 +79,7 @@ final class StoreLevels {
             progress.println("run " + (runs.size() + 1) + " of " + plans.size() + ": " + PlainText.line(level));
             progress.flush();
             Path directory = Destination.fresh(parent, level.replaceAll("[^\\w-]", "-"));
-            RunSeries.Part run = planned.run().with(used, request(level, load).command(SCENARIO, used));
+            PlannedRun run = planned.run(used);
             var silent = new PrintWriter(Writer.nullWriter());
             Judgement judgement = run instanceof AttachedRun attached ? attached.perform(directory, silent, progress)
                     : run.perform(directory, silent);
@@ -89,9 +91,9 @@ final class StoreLevels {
 
     /** Returns the setting's values from the last to the first, since a range begins with its strongest. */
     private List<String> levels() {
-        RunRequest request = request().set(set.values());
-        request.scenario(SCENARIO); // This refuses an unknown target and options that exclude each other.
-        List<String> offered = request.store().stream().flatMap(store -> store.settingRanges().stream())
+        RunPlanner planner = planner(RunOptions.NONE.setting(set.values()));
+        planner.scenario(SCENARIO); // This refuses an unknown target and options that exclude each other.
+        List<String> offered = planner.store().stream().flatMap(store -> store.settingRanges().stream())
                 .flatMap(range -> range.choices().stream()).map(flags -> flags.get(SETTING)).filter(Objects::nonNull)
                 .distinct().collect(Collectors.toCollection(ArrayList::new));
         if (offered.isEmpty()) {
@@ -102,14 +104,15 @@ final class StoreLevels {
         return set.values().containsKey(SETTING) ? List.of(set.values().get(SETTING)) : offered;
     }
 
-    private RunRequest request() {
-        return new RunRequest(Subcommand.ENVIRONMENT).attachment(attach).target(target)
-                .nodes(nodes == null && target != null ? Integer.valueOf(1) : nodes);
+    private RunPlanner planner(RunOptions options) {
+        return new RunPlanner(Subcommand.ENVIRONMENT, options.with(RunOption.TARGET, target)
+                .with(RunOption.NODES, nodes == null && target != null ? Integer.valueOf(1) : nodes), attach);
     }
 
-    private RunRequest request(String level, @Nullable String load) {
+    private RunPlanner planner(String level, @Nullable String load) {
         Map<String, String> settings = new TreeMap<>(set.values());
         settings.put(SETTING, level);
-        return request().set(settings).timeLimit(load).segment(load == null ? null : "none");
+        return planner(RunOptions.NONE.setting(settings).with(RunOption.TIME_LIMIT, load)
+                .with(RunOption.SEGMENT, load == null ? null : "none"));
     }
 }

@@ -3,7 +3,7 @@ package io.minos.scenarios.cli.common;
 import io.minos.checker.measure.assertion.TestCommandsWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.attach.Access;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.ClusterAttachment;
 import io.minos.scenarios.launch.console.RunLine;
 import io.minos.scenarios.launch.console.TimeLine;
 import io.minos.scenarios.scenario.Endpoints;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The cluster that runs already: where it is, how to enter it, and whether it may be broken. Its variables are etcdctl's too. */
-public final class AttachOptions implements RunRequest.ClusterAttachment {
+public final class AttachOptions implements ClusterAttachment {
     @Option(names = "--attach", paramLabel = "URL[,URL...]",
             description = "Test an existing cluster instead of starting one. Give for each member a URL of etcd, "
                     + "a JDBC URL, or HOST:PORT for your own adapter or class.")

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.common;
 
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -13,7 +14,7 @@ public final class CheckTimeOption {
     private @Nullable String text;
 
     public Duration time() {
-        return RunRequest.timePerCheck(text);
+        return RunOptions.NONE.with(RunOption.CHECK_TIME, text).timePerCheck();
     }
 
     /** Returns the option's value as it was typed; null if it was not. */

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.common;
 
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -12,6 +12,6 @@ public final class SetOption {
     private List<String> assignments = List.of();
 
     public Map<String, String> values() {
-        return Overrides.assignments(assignments);
+        return RunOptions.assignments(assignments);
     }
 }

@@ -9,14 +9,14 @@ import io.minos.scenarios.cluster.maelstrom.Weather;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.MaelstromFront;
 import io.minos.scenarios.launch.MaelstromSession;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.run.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.run.maelstrom.workload.Topology;
 import io.minos.scenarios.run.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.run.maelstrom.workload.Workloads;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Template;
 import java.nio.file.Path;
@@ -131,7 +131,7 @@ public final class MaelstromCommand extends Subcommand {
             throw new ScenarioException("serve".equals(name) ? "minos serve shows the runs in a browser"
                     : "give a WORKLOAD and the COMMAND that starts a node, or Maelstrom's own command line: minos maelstrom test -w WORKLOAD --bin FILE");
         }
-        long used = seed == null ? RunRequest.freshSeed() : seed;
+        long used = seed == null ? RunPlanner.freshSeed() : seed;
         return perform(name, command, used, again(spec.commandLine(), used));
     }
 
@@ -168,11 +168,11 @@ public final class MaelstromCommand extends Subcommand {
             if (rate == 0 || nodes < 1) {
                 throw new ScenarioException("nodes, concurrency and rate must be positive");
             }
-            var weather = new Weather(latency == null ? Duration.ZERO : Overrides.durationOrZero(latency), loss, duplication);
+            var weather = new Weather(latency == null ? Duration.ZERO : RunOptions.durationOrZero(latency), loss, duplication);
             var program = new MaelstromProgram(line, Template.words(line), Path.of("").toAbsolutePath(), MaelstromProgram.numbered(0, nodes), weather,
-                    Overrides.duration(recovery), test);
-            return new MaelstromFront(program, concurrency == null ? 2 * nodes : concurrency, rate, Overrides.duration(timeLimit), Overrides.duration(timeout),
-                    Optional.ofNullable(partitions).map(time -> new RandomPartitions(Overrides.duration(time), false)), MaelstromSession.Logging.NONE);
+                    RunOptions.duration(recovery), test);
+            return new MaelstromFront(program, concurrency == null ? 2 * nodes : concurrency, rate, RunOptions.duration(timeLimit), RunOptions.duration(timeout),
+                    Optional.ofNullable(partitions).map(time -> new RandomPartitions(RunOptions.duration(time), false)), MaelstromSession.Logging.NONE);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }

@@ -9,7 +9,7 @@ import io.minos.scenarios.cluster.maelstrom.Weather;
 import io.minos.scenarios.launch.Destination;
 import io.minos.scenarios.launch.MaelstromFront;
 import io.minos.scenarios.launch.MaelstromSession;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.run.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.run.maelstrom.cluster.RandomPartitions;
@@ -160,7 +160,7 @@ public final class MaelstromTestCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        long first = seed == null ? RunRequest.freshSeed() : seed;
+        long first = seed == null ? RunPlanner.freshSeed() : seed;
         MaelstromFront front = front();
         String given = spec.commandLine().getParseResult().hasMatchedOption("--topology") ? topology : null;
         List<MaelstromSession> tests = LongStream.range(0, count("--test-count", testCount)).map(test -> first + test)

@@ -15,6 +15,7 @@ import io.minos.scenarios.campaign.CampaignPlans;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.cli.common.VerboseOption;
 import io.minos.scenarios.launch.Destination;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.launch.RunsInTurn;
 import io.minos.scenarios.launch.console.ExitCodes;
@@ -113,7 +114,7 @@ public final class CompareCommand extends Subcommand {
         if (targets.size() != RunsInTurn.SIDES.size()) {
             throw new ScenarioException("--targets takes two, such as etcd:OLD,etcd:NEW");
         }
-        List<RunSeries.Part> runs = new RunsInTurn(targets, names, SeedRange.parse(seeds), timeLimit).planned(ENVIRONMENT);
+        List<PlannedRun> runs = new RunsInTurn(targets, names, SeedRange.parse(seeds), timeLimit).planned(ENVIRONMENT);
         Path directory = RunSeries.directory("compare", out);
         List<Path> sides = RunsInTurn.SIDES.stream().map(directory::resolve).toList();
         RunSeries series = new RunSeries(runs, name -> Destination.fresh(directory.resolve(name).getParent(), Path.of(name).getFileName().toString()), Optional.empty(), terminal()).perform();

@@ -9,7 +9,7 @@ import io.minos.scenarios.cli.common.SetOption;
 import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.cli.common.VerboseOption;
 import io.minos.scenarios.launch.CampaignRuns;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,7 @@ public final class CampaignCommand extends StoreCommand {
         CampaignRuns.requireJobs(jobs, read, environment);
         CampaignRuns.requireSameBuilds(read, CampaignRuns.directory(out, part), environment);
         return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
-                Optional.ofNullable(timeLimit).map(Overrides::duration), environment.baseline(),
+                Optional.ofNullable(timeLimit).map(RunOptions::duration), environment.baseline(),
                 CampaignRuns.planner(environment), jobs, terminal());
     }
 }

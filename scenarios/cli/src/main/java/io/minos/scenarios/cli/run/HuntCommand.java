@@ -11,12 +11,12 @@ import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntLimits;
 import io.minos.scenarios.launch.CampaignRuns;
 import io.minos.scenarios.launch.DrawnRuns;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.launch.console.RunLine;
 import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,22 +134,21 @@ public final class HuntCommand extends StoreCommand {
         } else if (extend != null && (out == null || timeLimit != null)) {
             throw new ScenarioException("--extend needs --out, and takes the place of --time-limit");
         } else if (hold.isGiven() && spec.commandLine().getParseResult().hasMatchedOption("--shrink")
-                && !Overrides.durationOrZero(shrink).isZero()) {
+                && !RunOptions.durationOrZero(shrink).isZero()) {
             throw new ScenarioException("a hunt with --hold does not shrink; resume it without --hold for that");
         }
         var environment = hold.environment(baseline.read(), this::terminal);
         HuntLimits limits = DrawnRuns.limits(environment, seed,
-                Optional.ofNullable(extend != null ? extend : timeLimit).map(Overrides::duration),
-                runs, Overrides.durationOrZero(shrink), failFast).withKeepHistories(keepHistories);
+                Optional.ofNullable(extend != null ? extend : timeLimit).map(RunOptions::duration),
+                runs, RunOptions.durationOrZero(shrink), failFast).withKeepHistories(keepHistories);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         var drawn = DrawnRuns.of(environment, Optional.ofNullable(file), targets,
-                Overrides.none().setting(set.values())
-                        .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
-                avoidKnownBugs, failFast);
+                RunOptions.NONE.setting(set.values()).with(RunOption.HOSTS, hosts)
+                        .with(RunOption.AVOID_KNOWN_BUGS, avoidKnownBugs).with(RunOption.FAIL_FAST, failFast));
         if (jobs != null) drawn.jobs(jobs);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
-            long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
+            long first = Hunt.seeds(seed != null ? seed : RunPlanner.freshSeed(), part).findFirst().orElseThrow();
             PlainText.document(terminal(), drawn.drawForIdleMachine(first).text().stripTrailing());
             return 0;
         }

@@ -6,7 +6,7 @@ import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.launch.CrashRecovery;
 import io.minos.scenarios.launch.PlantedBugOfRun;
 import io.minos.scenarios.launch.RunSeries;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.regression.RegressionFile;
@@ -47,7 +47,7 @@ public final class RecoverCommand extends StoreCommand {
 
     @Override
     protected int perform() throws IOException {
-        Duration running = Overrides.durationOrZero(time);
+        Duration running = RunOptions.durationOrZero(time);
         if (Files.exists(run.resolve(ShrinkResult.FILE))) {
             run = new RegressionFile(run, Path.of("")).failingRun();
         }

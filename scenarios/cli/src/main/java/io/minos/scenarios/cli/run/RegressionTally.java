@@ -2,14 +2,11 @@ package io.minos.scenarios.cli.run;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.launch.RunSeries;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
 import io.minos.scenarios.shrink.RepeatRate;
 import io.minos.scenarios.shrink.regression.Repeats;
-import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,25 +29,12 @@ final class RegressionTally {
                 .map(rate -> new RegressionTally(source, rate));
     }
 
-    RunSeries.Part counting(RunSeries.Part run) {
-        return new RunSeries.Part() {
-            @Override
-            public String name() {
-                return run.name();
-            }
-
-            @Override
-            public Duration length() {
-                return run.length();
-            }
-
-            @Override
-            public Judgement perform(Path directory, PrintWriter terminal) {
-                Judgement judgement = run.perform(directory, terminal);
-                verdicts.add(judgement.verdict());
-                return judgement;
-            }
-        };
+    PlannedRun counting(PlannedRun run) {
+        return run.performedAs(run.name(), (directory, terminal) -> {
+            Judgement judgement = run.perform(directory, terminal);
+            verdicts.add(judgement.verdict());
+            return judgement;
+        });
     }
 
     /** A run that is UNKNOWN shows neither the bug nor its absence. */

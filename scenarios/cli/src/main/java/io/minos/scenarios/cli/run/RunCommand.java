@@ -11,17 +11,18 @@ import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.cli.common.VerboseOption;
 import io.minos.scenarios.cli.maelstrom.MaelstromCommand;
 import io.minos.scenarios.launch.AttachedRun;
+import io.minos.scenarios.launch.PlannedRun;
 import io.minos.scenarios.launch.Preloading;
 import io.minos.scenarios.launch.RunPlanner;
-import io.minos.scenarios.launch.RunRequest;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.launch.console.RunLine;
 import io.minos.scenarios.launch.console.Screen;
 import io.minos.scenarios.launch.console.TimeLine;
 import io.minos.scenarios.os.terminal.PlainText;
 import io.minos.scenarios.run.maelstrom.workload.Workloads;
-import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -187,37 +188,33 @@ public final class RunCommand extends StoreCommand {
             return maelstrom(program.written());
         }
         PrintWriter terminal = terminal();
-        RunRequest request = request();
+        RunPlanner planner = planner();
         if (!spec.commandLine().getParseResult().hasMatchedPositional(0)) {
-            scenarios = List.of(request.defaultSource());
+            scenarios = List.of(planner.defaultSource());
         }
         if (dryRun) {
             for (String name : scenarios) {
-                RunPlanner.Planned planned = request.plan(name, terminal::println);
+                RunPlanner.Planned planned = planner.plan(name, terminal::println);
                 TimeLine.print(terminal, planned.plan(), planned.segments());
             }
             return 0;
         }
         Preloading.network();
         List<RegressionTally> tallies = new ArrayList<>();
-        List<RunSeries.Part> runs = planned(request, tallies);
+        List<PlannedRun> runs = planned(planner, tallies);
         Map<Scenario, AttachedRun> attached = new LinkedHashMap<>();
         runs.stream().filter(AttachedRun.class::isInstance).map(AttachedRun.class::cast)
                 .forEach(run -> attached.putIfAbsent(run.plan().scenario(), run));
         attached.values().forEach(AttachedRun::checkHosts);
         attach.confirm(List.copyOf(attached.keySet()), terminal);
-        int code = RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration),
+        int code = RunSeries.run(runs, out, Optional.ofNullable(budget).map(RunOptions::duration),
                 failFast || hold.isGiven(), terminal);
         tallies.forEach(tally -> tally.sentence().ifPresent(line -> Screen.remark(terminal, PlainText.line(line))));
         return code;
     }
 
-    RunRequest request() {
-        return new RunRequest(hold.environment(baseline.read(), this::terminal))
-                .attachment(attach).target(target).upgrades(upgrades)
-                .nodes(nodes).hosts(hosts).gateway(gateway).tls(tls).timeLimit(timeLimit).workloads(workloads)
-                .avoidKnownBugs(avoidKnownBugs).rate(rate).concurrency(concurrency).keep(keep).failFast(failFast)
-                .toxiproxy(toxiproxy).segment(segment).checkTime(checkTime.text()).dryRun(dryRun).set(set.values());
+    RunPlanner planner() {
+        return new RunPlanner(hold.environment(baseline.read(), this::terminal), RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.UPGRADE_TO, upgrades).with(RunOption.NODES, nodes).with(RunOption.HOSTS, hosts).with(RunOption.GATEWAY, gateway).with(RunOption.TLS, tls).with(RunOption.TIME_LIMIT, timeLimit).with(RunOption.WORKLOAD, workloads).with(RunOption.AVOID_KNOWN_BUGS, avoidKnownBugs).with(RunOption.RATE, rate).with(RunOption.CONCURRENCY, concurrency).with(RunOption.KEEP, keep).with(RunOption.FAIL_FAST, failFast).with(RunOption.TOXIPROXY, toxiproxy).with(RunOption.SEGMENT, segment).with(RunOption.CHECK_TIME, checkTime.text()).with(RunOption.DRY_RUN, dryRun).setting(set.values()), attach);
     }
 
     /** Returns the file or built-in name of the first scenario that the command line names. */
@@ -238,7 +235,7 @@ public final class RunCommand extends StoreCommand {
         if (scenarios.size() > 1) {
             throw new ScenarioException("--target maelstrom:COMMAND runs one workload; name only one of " + scenarios);
         }
-        long used = seed == null ? RunRequest.freshSeed() : seed;
+        long used = seed == null ? RunPlanner.freshSeed() : seed;
         String again = new RunLine("maelstrom", firstSource()).argument(program).with("--nodes", nodes)
                 .with("--time-limit", timeLimit).with("--rate", rate == null ? null : Rate.text(rate))
                 .with("--concurrency", concurrency).with("--seed", used).toString();
@@ -247,19 +244,19 @@ public final class RunCommand extends StoreCommand {
     }
 
     /** Everything that can be wrong is found out here, before anything starts. */
-    private List<RunSeries.Part> planned(RunRequest request, List<RegressionTally> tallies) {
+    private List<PlannedRun> planned(RunPlanner planner, List<RegressionTally> tallies) {
         if (seed != null && seeds != null) {
             throw new ScenarioException("--seed and --seeds are mutually exclusive");
         }
-        List<RunSeries.Part> runs = new ArrayList<>();
+        List<PlannedRun> runs = new ArrayList<>();
         for (String name : scenarios) {
             List<Long> all = seeds != null ? RunSeries.seeds(SeedRange.parse(seeds))
-                    : seed != null ? List.of(seed) : request.defaultSeeds(name);
-            RunPlanner.RunFactory run = request.plan(name, terminal()::println).run();
+                    : seed != null ? List.of(seed) : planner.defaultSeeds(name);
+            RunPlanner.Planned plan = planner.plan(name, terminal()::println);
             Optional<RegressionTally> tally = RegressionTally.of(name);
             tally.ifPresent(tallies::add);
             for (long used : all) {
-                RunSeries.Part part = run.with(used, request.command(name, used));
+                PlannedRun part = plan.run(used);
                 // A run on an existing cluster must stay recognizable, so that the user is asked first.
                 runs.add(tally.isEmpty() || part instanceof AttachedRun ? part : tally.get().counting(part));
             }

@@ -24,7 +24,7 @@ import io.minos.scenarios.launch.console.Screen;
 import io.minos.scenarios.os.Sha256;
 import io.minos.scenarios.os.terminal.Brief;
 import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.ScenarioCopy;
@@ -149,7 +149,7 @@ public final class ShrinkRunCommand extends StoreCommand {
     }
 
     private int shrink(Judgement judgement) {
-        Duration budget = Overrides.duration(timeLimit);
+        Duration budget = RunOptions.duration(timeLimit);
         Subject subject = wanted.isEmpty() && matching == null ? byFinding(judgement) : bySymptom(judgement);
         Scenario scenario = scenario(judgement);
         Shrinking shrinking = subject.shrinking().apply(scenario);
@@ -270,9 +270,9 @@ public final class ShrinkRunCommand extends StoreCommand {
             }
             new CommandLine(command).setExpandAtFiles(false)
                     .parseArgs(words.subList(verb + 1, words.size()).toArray(String[]::new));
-            Plan plan = command.request().plan(command.firstSource(), notice -> { }).plan();
+            Plan plan = command.planner().plan(command.firstSource(), notice -> { }).plan();
             scenario = plan.scenario();
-            String digest = Sha256.ofText(ScenarioContent.of(command.request().written(command.firstSource()),
+            String digest = Sha256.ofText(ScenarioContent.of(command.planner().written(command.firstSource()),
                     scenario.with(plan.asked().workloads())));
             if (!provenance.scenarioSha256().isEmpty() && !provenance.scenarioSha256().equals(digest)) {
                 throw new IllegalArgumentException("the scenario " + scenario.name() + " has changed since");

@@ -7,11 +7,12 @@ import io.minos.scenarios.cli.common.SetOption;
 import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.cli.common.VerboseOption;
 import io.minos.scenarios.launch.PlannedSweep;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.launch.SideBySide;
 import io.minos.scenarios.launch.console.RunLine;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.StoreTarget;
@@ -20,7 +21,6 @@ import io.minos.scenarios.scenario.plugin.ClassPath;
 import io.minos.scenarios.scenario.section.ConfiguredFile;
 import io.minos.scenarios.sweep.RecoverySweep;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,19 +96,18 @@ public final class SweepCommand extends StoreCommand {
         if (states != null && (states < 1 || states > STATES_MAX)) {
             throw new ScenarioException("--states must be from 1 to " + STATES_MAX + ", not " + states);
         }
-        var limits = new RecoverySweep.Limits(Overrides.duration(timeLimit), states == null ? STATES_MAX : states,
+        var limits = new RecoverySweep.Limits(RunOptions.duration(timeLimit), states == null ? STATES_MAX : states,
                 failFast, posix);
-        Optional<String> store = Optional.ofNullable(target);
-        store.ifPresent(ENVIRONMENT::requireTarget);
-        String source = file != null ? file : store.map(StoreTarget::parse).flatMap(StoreTarget::file).map(ConfiguredFile::file)
+        RunOptions options = RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes);
+        ENVIRONMENT.require(options);
+        String source = file != null ? file : options.target().map(StoreTarget::parse).flatMap(StoreTarget::file).map(ConfiguredFile::file)
                 .filter(Catalogue::isFile).orElse("smoke");
-        Scenario subject = Catalogue.find(source, new Overrides(store, Optional.ofNullable(nodes), Optional.empty(),
-                Optional.empty(), Optional.empty()).setting(set.values()));
+        Scenario subject = Catalogue.find(source, options.setting(set.values()));
         Baseline accepted = baseline.read();
         PlannedSweep sweep = PlannedSweep.of(new CommandLineEnvironment(accepted), subject);
         var sideBySide = new SideBySide(ENVIRONMENT, sweep.plan().scenario(),
                 jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs), terminal()::println);
-        long chosen = seed != null ? seed : RunRequest.freshSeed();
+        long chosen = seed != null ? seed : RunPlanner.freshSeed();
         RunLine again = ENVIRONMENT.line("sweep", file).with("--target", target).with("--nodes", nodes)
                 .with("--classpath", ClassPath.option(() -> subject)).with("--seed", chosen)
                 .with("--time-limit", timeLimit).with("--states", states).flag("--fail-fast", failFast)

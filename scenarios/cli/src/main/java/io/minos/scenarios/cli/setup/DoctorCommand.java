@@ -7,7 +7,7 @@ import io.minos.scenarios.cli.common.SetOption;
 import io.minos.scenarios.cli.common.StoreCommand;
 import io.minos.scenarios.launch.Destination;
 import io.minos.scenarios.launch.RootlessRun;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.launch.console.FailureLog;
 import io.minos.scenarios.launch.console.Interruption;
@@ -18,6 +18,8 @@ import io.minos.scenarios.launch.doctor.Diagnosis;
 import io.minos.scenarios.launch.doctor.Doctor;
 import io.minos.scenarios.os.terminal.PlainText;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.compose.ComposeProgram;
@@ -100,7 +102,7 @@ public final class DoctorCommand extends StoreCommand {
     }
 
     private Scenario scenario(@Nullable String where) {
-        Scenario scenario = new RunRequest(ENVIRONMENT).target(target).hosts(where).set(set.values())
+        Scenario scenario = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.HOSTS, where).setting(set.values()))
                 .scenario(file == null ? "smoke" : file);
         if (scenario.cluster().isMaelstrom()) {
             throw new ScenarioException((target == null ? file : target) + " describes a Maelstrom program, which has"

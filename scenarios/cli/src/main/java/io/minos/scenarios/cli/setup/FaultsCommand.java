@@ -5,9 +5,11 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.launch.IoPointLearning;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.os.terminal.PlainText;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -79,7 +81,7 @@ public final class FaultsCommand extends Subcommand {
 
     private String learned() throws IOException {
         try (var stores = new ClassPath(classpath)) {
-            Scenario subject = new RunRequest(ENVIRONMENT).target(target).scenario(file == null ? "smoke" : file);
+            Scenario subject = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target)).scenario(file == null ? "smoke" : file);
             Path directory = RunSeries.directory("io-points", out);
             terminal().println("Recording the calls of one node.");
             terminal().flush();

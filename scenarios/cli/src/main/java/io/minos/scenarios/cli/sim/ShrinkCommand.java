@@ -6,7 +6,7 @@ import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.Destination;
 import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
@@ -57,7 +57,7 @@ final class ShrinkCommand extends Subcommand {
         }
         PrintWriter terminal = terminal();
         terminal.println("SEED=" + chosen);
-        Deadline deadline = Deadline.after(Overrides.duration(timeLimit));
+        Deadline deadline = Deadline.after(RunOptions.duration(timeLimit));
         Played failing = SimulatedRun.play(simulation.scenarios().apply(chosen), chosen);
         if (failing.violation().isEmpty()) {
             throw new ScenarioException("seed " + chosen + " has no violation with these options, so there is nothing to shrink");

@@ -4,11 +4,11 @@ import io.minos.checker.history.Quantity;
 import io.minos.format.Quantities;
 import io.minos.reports.summary.CommandSummary;
 import io.minos.scenarios.cli.common.Subcommand;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.launch.console.ProgressLine;
 import io.minos.scenarios.os.terminal.PlainText;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.sim.Played;
@@ -103,7 +103,7 @@ public final class SimCommand extends Subcommand {
         if (timeLimit != null || jobs != null) {
             throw new ScenarioException("--time-limit and --jobs are for many seeds: --seeds or --until-failure");
         }
-        long chosen = seed != null ? seed : simulation.seed().orElseGet(RunRequest::freshSeed);
+        long chosen = seed != null ? seed : simulation.seed().orElseGet(RunPlanner::freshSeed);
         return one(scenarios.apply(chosen), chosen);
     }
 
@@ -151,7 +151,7 @@ public final class SimCommand extends Subcommand {
     private int many(LongFunction<SimulatedScenario> scenarios) throws Exception {
         SeedRange range = range();
         long start = System.nanoTime();
-        long limit = Optional.ofNullable(timeLimit).map(Overrides::duration).map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        long limit = Optional.ofNullable(timeLimit).map(RunOptions::duration).map(Duration::toNanos).orElse(Long.MAX_VALUE);
         PrintWriter terminal = terminal();
         SeedSearch campaign = campaign(range, scenarios);
         SearchResult tally;
@@ -193,7 +193,7 @@ public final class SimCommand extends Subcommand {
         if (seeds != null) {
             return SeedRange.parse(seeds);
         }
-        return new SeedRange(seed != null ? seed : RunRequest.freshSeed(), Long.MAX_VALUE);
+        return new SeedRange(seed != null ? seed : RunPlanner.freshSeed(), Long.MAX_VALUE);
     }
 
     private SeedSearch campaign(SeedRange range, LongFunction<SimulatedScenario> scenarios) {

@@ -7,11 +7,11 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.launch.Destination;
-import io.minos.scenarios.launch.RunRequest;
 import io.minos.scenarios.launch.RunSeries;
 import io.minos.scenarios.launch.console.Conclusion;
 import io.minos.scenarios.launch.console.FailureLog;
 import io.minos.scenarios.os.terminal.PlainText;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
@@ -43,7 +43,7 @@ record SimulationFailures(PrintWriter out, SimulationOptions simulation, Path ru
         String trouble = "";
         try {
             directory = directory(simulation.name() + played.seed());
-            var origin = new SimulationDirectory.Origin(simulation.command("sim", played.seed()), Version.withCommit(), RunRequest.TIME_PER_CHECK);
+            var origin = new SimulationDirectory.Origin(simulation.command("sim", played.seed()), Version.withCommit(), RunOptions.TIME_PER_CHECK);
             judgement = SimulationDirectory.write(directory, played, SimulatedRun::play, origin);
         } catch (IOException | UncheckedIOException | HarnessFailure | ScenarioException e) {
             if (played.violation().isEmpty()) {

@@ -3,7 +3,8 @@ package io.minos.scenarios.cli.sim;
 import io.minos.format.Quantities;
 import io.minos.scenarios.cli.common.RateConverter;
 import io.minos.scenarios.launch.console.RunLine;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -47,8 +48,7 @@ public final class SimulationOptions {
         require(nodes == null || nodes >= 1 && nodes <= Scenario.NODES_MAX, "--nodes must be 1 to " + Scenario.NODES_MAX);
         require(seconds == null || seconds >= SECONDS_MIN, "--seconds-simulated must be " + SECONDS_MIN + " or more");
         require(rate == null || rate > 0, "--rate must be positive");
-        Overrides overrides = new Overrides(Optional.empty(), Optional.ofNullable(nodes), Optional.ofNullable(seconds).map(SimulationOptions::duration),
-                Optional.ofNullable(rate), Optional.empty());
+        RunOptions overrides = RunOptions.NONE.with(RunOption.NODES, nodes).with(RunOption.TIME_LIMIT, Optional.ofNullable(seconds).map(SimulationOptions::duration)).with(RunOption.RATE, rate);
         SimulatedScenario first = withWorkloads(
                 scenario == null ? Swarm.draw(0, overrides) : SimulatedScenarioFile.find(scenario, overrides));
         return scenario == null ? seed -> withWorkloads(Swarm.draw(seed, overrides)) : seed -> first;

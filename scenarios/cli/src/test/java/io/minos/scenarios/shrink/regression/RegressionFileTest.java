@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.scenarios.cli.common.CommandLineEnvironment;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.shrink.RepeatRate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ class RegressionFileTest {
         Files.createFile(Files.createDirectory(root.resolve("bin")).resolve("store"));
         finding.write(root, DEFAULTS);
 
-        var request = new RunRequest(CommandLineEnvironment.INSTANCE);
+        var request = new RunPlanner(CommandLineEnvironment.INSTANCE, RunOptions.NONE);
         String file = root.resolve("crash-no-space.yaml").toString();
         assertThat(request.scenario(file).cluster().target()).hasToString("etcd:./bin/store");
         assertThat(request.defaultSeeds(file)).hasSize(6).containsOnly(7L);

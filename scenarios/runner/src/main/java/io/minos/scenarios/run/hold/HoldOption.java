@@ -1,7 +1,7 @@
 package io.minos.scenarios.run.hold;
 
 import io.minos.reports.finding.Baseline;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public final class HoldOption {
             throw new ScenarioException(name + ": \"" + time + "\" needs a unit; write 90s, 10m or 2h");
         }
         try {
-            this.time = Overrides.duration(time);
+            this.time = RunOptions.duration(time);
         } catch (ScenarioException e) {
             throw new ScenarioException(name + ": " + e.getMessage());
         }

@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario.catalogue;
 import io.minos.format.Typos;
 import io.minos.reports.document.Resources;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -47,9 +48,9 @@ public final class Catalogue {
     }
 
     /** As {@link #find}, changed, and fit for a run of real processes; a complaint says where in the file. */
-    public static Scenario find(String fileOrName, Overrides overrides) {
+    public static Scenario find(String fileOrName, RunOptions overrides) {
         String yaml = text(fileOrName);
-        return ScenarioException.located(yaml, () -> ScenarioValidator.checked(overrides.apply(
+        return ScenarioException.located(yaml, () -> ScenarioValidator.checked(new Overrides(overrides).apply(
                 Rehearsal.of(written(fileOrName, overrides.set()), overrides),
                 ScenarioFile.defaults(fileOrName, yaml).keySet(),
                 ScenarioFile.open(fileOrName, yaml, overrides.set()), !isFile(fileOrName)), fileOrName));

@@ -6,7 +6,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.definition.Parameters;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.scenario.Experiment;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.StoreTarget;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class Rehearsal {
     private Rehearsal() {}
 
     /** Returns the scenario without the commands and hosts of an existing cluster, unless the run is for that one. */
-    public static Scenario of(Scenario written, Overrides options) {
+    public static Scenario of(Scenario written, RunOptions options) {
         if (written.cluster().isMaelstrom()
                 || options.target().map(StoreTarget::parse).orElse(written.cluster().target()).endpoints().isPresent()) {
             return written;
@@ -42,7 +42,7 @@ public final class Rehearsal {
                 + Parameters.AS_WRITTEN + ".");
     }
 
-    private static boolean mayReachOthers(FaultSpec fault, Scenario written, Overrides options) {
+    private static boolean mayReachOthers(FaultSpec fault, Scenario written, RunOptions options) {
         // Minos knows neither the process nor the directory of a node that it has not started.
         if (fault.kind() != FaultKind.COMMAND || injectHas(fault, "pid") || injectHas(fault, "data")
                 || Parameters.REHEARSAL.in(fault.parameters()).equals(Parameters.AS_WRITTEN)) {

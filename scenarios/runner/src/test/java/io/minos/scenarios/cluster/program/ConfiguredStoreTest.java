@@ -10,9 +10,10 @@ import io.minos.nemesis.process.Exec;
 import io.minos.scenarios.campaign.SuiteFile;
 import io.minos.scenarios.launch.DrawnRuns;
 import io.minos.scenarios.launch.RunEnvironment;
-import io.minos.scenarios.launch.RunRequest;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.ScenarioCopy;
@@ -68,13 +69,13 @@ class ConfiguredStoreTest {
         return Files.writeString(directory.resolve("kv.yaml"), STORE.replace("#more", more)).toString();
     }
 
-    private static RunRequest with(String... set) {
-        return new RunRequest(ENVIRONMENT).set(Overrides.assignments(List.of(set)));
+    private static RunPlanner with(String... set) {
+        return new RunPlanner(ENVIRONMENT, RunOptions.NONE.setting(RunOptions.assignments(List.of(set))));
     }
 
     private DrawnRuns hunt(String more, String... set) throws IOException {
         return DrawnRuns.of(ENVIRONMENT, Optional.of(file(more)), List.of(),
-                Overrides.none().setting(Overrides.assignments(List.of(set))), false, false);
+                RunOptions.NONE.setting(RunOptions.assignments(List.of(set))));
     }
 
     private static List<Scenario> drawn(DrawnRuns hunt) {
@@ -110,7 +111,7 @@ class ConfiguredStoreTest {
     @Test
     void each_configuration_has_its_own_digest_replay_command_and_hunt() throws IOException {
         String file = file("");
-        Function<RunRequest, String> content = run -> ScenarioContent.of(run.written(file), run.scenario(file));
+        Function<RunPlanner, String> content = run -> ScenarioContent.of(run.written(file), run.scenario(file));
 
         assertThat(Stream.of(with(), with("tag=x"), with("keys=2"), with("sync=never")).map(content))
                 .doesNotHaveDuplicates();
@@ -121,7 +122,7 @@ class ConfiguredStoreTest {
 
     @Test
     void another_scenario_sets_the_parameters_of_its_target() throws IOException {
-        RunRequest run = with("level=read-committed", "tag=x").target("program:" + file(""));
+        RunPlanner run = new RunPlanner(ENVIRONMENT, RunOptions.NONE.setting(Map.of("level", "read-committed", "tag", "x")).with(RunOption.TARGET, "program:" + file("")));
         Scenario smoke = run.scenario("smoke");
 
         assertThat(smoke.promises().isolation()).hasToString("read-committed");

@@ -14,7 +14,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.KnownBugTriggers;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -315,7 +315,7 @@ class ScenarioDrawTest {
     void a_storm_follows_the_measured_pace_where_the_profile_states_none(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("store.yaml"),
                 "name: mine\ncluster: {start: sleep 1, adapter: sleep 1}\nworkloads: [{kind: register}]\n");
-        Scenario storm = ScenarioDraw.of(Catalogue.find(file.toString(), Overrides.none()), List.of(3), List.of())
+        Scenario storm = ScenarioDraw.of(Catalogue.find(file.toString(), RunOptions.NONE), List.of(3), List.of())
                 .with(new StorePace(50, 450, 100, 500)).draw(1).scenario();
 
         assertThat(storm.rate()).isEqualTo(25);

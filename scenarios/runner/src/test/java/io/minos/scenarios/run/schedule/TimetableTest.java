@@ -7,6 +7,8 @@ import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -306,8 +308,7 @@ final class TimetableTest {
     @Test
     void a_load_that_a_time_limit_made_short_keeps_the_distances_too() {
         healMillis.put("kill", 12_000);
-        Scenario limited = new Overrides(Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(10)), Optional.empty(), Optional.empty())
-                .apply(scenario("{kind: kill, target: a, at: 3s, for: 3s}, {kind: pause, target: b, at: 9s, for: 6s}"));
+        Scenario limited = new Overrides(RunOptions.NONE.with(RunOption.TIME_LIMIT, Duration.ofSeconds(10))).apply(scenario("{kind: kill, target: a, at: 3s, for: 3s}, {kind: pause, target: b, at: 9s, for: 6s}"));
         play(60, limited);
 
         assertThat(log).containsExactly("1.0 kill", "2.0 heal kill", "14.0 kill healed", "15.0 pause", "17.0 heal pause", "17.0 pause healed");

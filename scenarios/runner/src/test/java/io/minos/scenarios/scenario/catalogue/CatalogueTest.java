@@ -8,12 +8,13 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,8 +73,7 @@ class CatalogueTest {
 
     @Test
     void the_kill_storm_has_time_for_two_hundred_kills_in_eight_minutes() {
-        Scenario storm = new Overrides(Optional.empty(), Optional.empty(), Optional.of(Duration.ofMinutes(8)), Optional.empty(), Optional.empty())
-                .apply(Catalogue.scenario("kill-storm"));
+        Scenario storm = new Overrides(RunOptions.NONE.with(RunOption.TIME_LIMIT, Duration.ofMinutes(8))).apply(Catalogue.scenario("kill-storm"));
 
         var every = (Trigger.Every) storm.faults().get(0).trigger();
         assertThat(storm.duration().minus(every.first()).dividedBy(every.period()) + 1).isGreaterThanOrEqualTo(200);

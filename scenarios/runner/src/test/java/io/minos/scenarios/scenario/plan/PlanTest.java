@@ -15,9 +15,10 @@ import io.minos.nemesis.fault.Target;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Endpoints;
-import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -319,14 +320,13 @@ class PlanTest {
         Scenario asked = withFaults("{kind: command, inject: a, heal: b, parameters: {where: host}}");
 
         assertThatThrownBy(() -> Plan.of(asked, EXISTING, false)).hasMessageEndingWith("add --hosts");
-        Scenario hosted = Overrides.none().on(Optional.of(Hosts.parse("--hosts", "{n1: env, n2: env}"))).apply(asked);
+        Scenario hosted = new Overrides(RunOptions.NONE.with(RunOption.HOSTS, "{n1: env, n2: env}")).apply(asked);
         assertThat(Plan.of(hosted, EXISTING, false).scenario().cluster().hosts()).isPresent();
     }
 
     @Test
     void what_minos_withholds_from_an_existing_cluster_is_not_blamed_on_the_store() {
-        Scenario asked = Overrides.none().on(Optional.of(Hosts.parse("--hosts", "{n1: env, n2: env}")))
-                .apply(scenario("{kind: register}, {kind: api}, {kind: watch, perStream: 3, negative: true}",
+        Scenario asked = new Overrides(RunOptions.NONE.with(RunOption.HOSTS, "{n1: env, n2: env}")).apply(scenario("{kind: register}, {kind: api}, {kind: watch, perStream: 3, negative: true}",
                         "{kind: partition}"));
 
         Plan plan = Plan.of(asked, EXISTING, false);

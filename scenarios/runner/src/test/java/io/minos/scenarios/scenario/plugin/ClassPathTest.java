@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.minos.scenarios.launch.RunEnvironment;
-import io.minos.scenarios.launch.RunRequest;
+import io.minos.scenarios.launch.RunPlanner;
 import io.minos.scenarios.launch.console.FailureLog;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;
 import java.net.URL;
@@ -87,7 +88,7 @@ class ClassPathTest {
         try (var added = new ClassPath(directory + "/*")) {
             assertThat(Stores.program("mine.Broken").command(null, Map.of("size", "1")))
                     .endsWith("-cp", directory + "/mine.jar", "mine.Broken", "1");
-            assertThat(new RunRequest(new RunEnvironment() {}).command("smoke", 1))
+            assertThat(new RunPlanner(new RunEnvironment() {}, RunOptions.NONE).command("smoke", 1))
                     .contains("--classpath '" + directory + "/*'");
         }
     }

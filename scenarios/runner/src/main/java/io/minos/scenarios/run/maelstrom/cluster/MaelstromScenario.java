@@ -12,14 +12,15 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.maelstrom.Traffic;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.run.Options;
 import io.minos.scenarios.run.Progress;
 import io.minos.scenarios.run.Run;
+import io.minos.scenarios.run.RunSpec;
 import io.minos.scenarios.run.TimedLoad;
 import io.minos.scenarios.run.maelstrom.MaelstromHistory;
 import io.minos.scenarios.run.maelstrom.MessagePicture;
 import io.minos.scenarios.run.maelstrom.workload.Workload;
 import io.minos.scenarios.run.schedule.Faults;
+import io.minos.scenarios.scenario.RunOption;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.StoreTarget;
@@ -89,27 +90,26 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
     }
 
     /** Prepares one run, which starts nothing yet. */
-    public Execution open(Options options, Progress progress) {
-        return new Execution(this, options, progress);
+    public Execution open(RunSpec spec, Progress progress) {
+        return new Execution(this, spec, progress);
     }
 
     /** One run. Closing it, from any thread, ends the nodes. */
     public static final class Execution implements Closeable {
         private final MaelstromScenario scenario;
-        private final Options options;
+        private final RunSpec spec;
         private final Workload workload;
         private final MaelstromCluster cluster;
         private final Run run;
 
-        private Execution(MaelstromScenario scenario, Options options, Progress progress) {
+        private Execution(MaelstromScenario scenario, RunSpec spec, Progress progress) {
             this.scenario = scenario;
             // The checks that judge a run while it goes on know only etcd's operations.
-            this.options = new Options(options.scenario(), options.seed(), options.command(), options.directory(),
-                    options.keepData(), false, options.timePerCheck(), options.written());
+            this.spec = spec.with(RunOption.FAIL_FAST, false);
             workload = scenario.program.test().workload().get();
-            cluster = new MaelstromCluster(scenario.program, workload, options.directory().resolve(RunLogs.NODES),
-                    new SplittableRandom(~options.seed()));
-            run = new Run(scenario.plan, this.options, cluster, new Loads(), this::faults, progress);
+            cluster = new MaelstromCluster(scenario.program, workload, spec.directory().resolve(RunLogs.NODES),
+                    new SplittableRandom(~spec.seed()));
+            run = new Run(scenario.plan, this.spec, cluster, new Loads(), this::faults, progress);
         }
 
         /** Returns the messages of the run, which can be watched from before it is performed. */
@@ -126,7 +126,7 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
             Judgement judgement = run.perform();
             var anomaly = judgement.checks().stream().flatMap(check -> check.anomalies().stream()).findFirst();
             if (anomaly.isPresent()) {
-                Reports.replace(options.directory().resolve(MESSAGES),
+                Reports.replace(spec.directory().resolve(MESSAGES),
                         MessagePicture.of(anomaly.get(), traffic().letters()));
             }
             return judgement;

@@ -1,16 +1,14 @@
 package io.minos.junit.harness;
 
 import io.minos.junit.port.RunPlan;
-import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.RunOption;
+import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.ScenarioException;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** What a test says of its run, in the harness's types. */
-record Wishes(RunPlan plan) {
+record TestOptions(RunPlan plan) {
     Optional<String> scenario() {
         return plan.of("scenario");
     }
@@ -27,17 +25,12 @@ record Wishes(RunPlan plan) {
         return plan.of("mutant");
     }
 
-    List<String> workloads() {
-        return plan.of("workloads").map(kinds -> List.of(kinds.split(","))).orElse(List.of());
-    }
-
-    Map<String, String> parameters() {
-        return Overrides.assignments(plan.of("set").orElse("").lines().toList());
-    }
-
-    Overrides overrides() {
-        return new Overrides(plan.of("target"), number("nodes", Integer::valueOf), plan.of("timeLimit").map(Overrides::duration), number("rate", Double::valueOf), Optional.empty())
-                .on(plan.of("hosts").map(text -> Hosts.parse("hosts", text))).setting(parameters());
+    RunOptions ofRun() {
+        return RunOptions.NONE.with(RunOption.TARGET, plan.of("target"))
+                .with(RunOption.NODES, number("nodes", Integer::valueOf))
+                .with(RunOption.TIME_LIMIT, plan.of("timeLimit")).with(RunOption.RATE, number("rate", Double::valueOf))
+                .with(RunOption.HOSTS, plan.of("hosts")).with(RunOption.WORKLOAD, plan.of("workloads"))
+                .setting(RunOptions.assignments(plan.of("set").orElse("").lines().toList()));
     }
 
     private <T> Optional<T> number(String element, Function<String, T> reader) {
