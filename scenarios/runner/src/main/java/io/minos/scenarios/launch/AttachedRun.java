@@ -2,8 +2,8 @@ package io.minos.scenarios.launch;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Judgement;
-import io.minos.scenarios.cluster.attach.GuestCluster;
-import io.minos.scenarios.cluster.attach.etcd.ExistingCluster;
+import io.minos.scenarios.cluster.attach.AttachedCluster;
+import io.minos.scenarios.cluster.attach.etcd.AttachedEtcd;
 import io.minos.scenarios.launch.console.Interruption;
 import io.minos.scenarios.launch.console.ProgressLine;
 import io.minos.scenarios.run.Run;
@@ -22,12 +22,12 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, O
         implements PlannedRun.Specified {
     /** Reaches the cluster for the run with this directory. */
     interface Opener {
-        GuestCluster open(Path directory) throws IOException;
+        AttachedCluster open(Path directory) throws IOException;
     }
 
     /** Refuses hosts that do not match the members, before the user confirms the run. It writes nothing. */
     public void checkHosts() {
-        if (spec.scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
+        if (spec.scenario().cluster().hosts().isPresent() && store.equals(AttachedEtcd.STORE)) {
             try {
                 opener.open(Path.of(name())).close();
             } catch (IOException e) {
@@ -45,11 +45,11 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, O
     public Judgement perform(Path directory, PrintWriter terminal, PrintWriter cleanup) {
         RunSpec own = spec.in(directory);
         List<String> lastLines = new ArrayList<>();
-        List<GuestCluster> attached = new CopyOnWriteArrayList<>();
+        List<AttachedCluster> attached = new CopyOnWriteArrayList<>();
         var narration = new RunNarration(environment, own, terminal);
         narration.begin(store, plan.differences());
         try (var interruption = new Interruption(cleanup, () -> "what was recorded is in " + directory,
-                () -> attached.stream().map(GuestCluster::leaveAndReport).toList())) {
+                () -> attached.stream().map(AttachedCluster::leaveAndReport).toList())) {
             Judgement judgement = narration.tell(() -> {
                 var progress = ProgressLine.withNotices(terminal);
                 try (var cluster = opener.open(directory); var printer = narration.follow(progress, terminal)) {

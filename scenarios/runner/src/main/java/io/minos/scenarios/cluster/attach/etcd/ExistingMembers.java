@@ -10,22 +10,18 @@ import io.minos.client.Protocol;
 import io.minos.client.StatePoll;
 import io.minos.etcd.api.MemberListResponse;
 import io.minos.etcd.api.StatusResponse;
-import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.fault.ClusterState;
-import io.minos.nemesis.process.Host;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.PolledState;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -143,44 +139,8 @@ final class ExistingMembers {
         return new PolledState(new StatePoll(polled));
     }
 
-    /**
-     * Returns the members as faults see them.
-     *
-     * @param machines the hosts that the scenario names, by node
-     */
-    Nodes nodes(Map<String, Host> machines, Path commandOutputs) {
-        return new Nodes() {
-            @Override
-            public List<String> nodes() {
-                return endpoints.nodes();
-            }
-
-            @Override
-            public boolean answers(String node, Duration deadline) {
-                EtcdClient client = client(node, deadline);
-                return client.raftStatus().whenComplete((status, failure) -> client.close()).join() instanceof Outcome.Ok;
-            }
-
-            @Override
-            public OptionalInt port(String node) {
-                int port = endpoints.url(node).getPort();
-                return OptionalInt.of(port >= 0 ? port : endpoints.url(node).getScheme().equals("https") ? 443 : 80);
-            }
-
-            @Override
-            public String host(String node) {
-                return endpoints.url(node).getHost().replaceAll("[\\[\\]]", "");
-            }
-
-            @Override
-            public Host machine(String node) {
-                return Objects.requireNonNull(machines.get(node), "the scenario names no host for " + node);
-            }
-
-            @Override
-            public Path commandOutputs() {
-                return commandOutputs;
-            }
-        };
+    boolean answers(String node, Duration deadline) {
+        EtcdClient client = client(node, deadline);
+        return client.raftStatus().whenComplete((status, failure) -> client.close()).join() instanceof Outcome.Ok;
     }
 }

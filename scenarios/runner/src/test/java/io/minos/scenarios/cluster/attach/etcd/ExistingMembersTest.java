@@ -13,7 +13,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +69,7 @@ class ExistingMembersTest {
         var members = new ExistingMembers(connector, Protocol.GATEWAY, new Endpoints(List.of(member(1, 7, 60), member(2, 7, 100))));
 
         assertThat(members.versions()).containsExactly("3.6.8");
-        assertThat(members.nodes(Map.of(), Path.of("")).answers("n1", Duration.ofSeconds(30))).isTrue();
+        assertThat(members.answers("n1", Duration.ofSeconds(30))).isTrue();
         // A poll on a busy machine may give up before the answers come.
         assertThat(Stream.generate(members::leadership).limit(50).flatMap(Optional::stream).findFirst())
                 .hasValue(new Leadership("n2", 4));

@@ -1,10 +1,7 @@
 package io.minos.scenarios.cluster.attach.etcd;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.ByteString;
 import io.minos.checker.history.Action;
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.rule.revision.RevisionMonotonic;
@@ -31,17 +28,17 @@ import io.minos.nemesis.process.Host;
 import io.minos.nemesis.threads.Deadline;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.cluster.attach.Access;
-import io.minos.scenarios.cluster.attach.ClientProxies;
-import io.minos.scenarios.cluster.attach.GuestCluster;
+import io.minos.scenarios.cluster.attach.AttachedCluster;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.plan.Place;
-import io.minos.scenarios.scenario.section.StoreUrls;
 import io.minos.scenarios.store.support.RunKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -49,7 +46,6 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster of etcd that runs already and that others use. The run is its guest: all that it writes is below a prefix of its own and hangs on a lease of its own, so
  * that it is gone some time later even if nobody can delete it any more. Nothing is started, stopped, compacted or looked at that is not the run's. Thread-safe.
  */
-public class ExistingCluster extends GuestCluster {
+public class AttachedEtcd extends AttachedCluster {
     /** The store's name in messages and in the run's facts. */
     public static final String STORE = "etcd";
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
@@ -77,7 +73,6 @@ public class ExistingCluster extends GuestCluster {
     private final RequestCounter requests = new RequestCounter();
     private final Optional<Hosts> hosts;
     private final boolean filtersPackets;
-    private final Endpoints endpoints;
     private final AtomicReference<String> token = new AtomicReference<>("");
     private final EtcdConnector connector;
     private final ClientMix mix;
@@ -85,7 +80,6 @@ public class ExistingCluster extends GuestCluster {
     private final ExistingMembers members;
     private final Capabilities capabilities;
     private Optional<HostNetwork> network = Optional.empty();
-    private ClientProxies proxies = ClientProxies.NONE;
     private List<HostedNode> filtered = List.of();
     private final GrantedLeases leases;
     private final String prefix;
@@ -101,10 +95,10 @@ public class ExistingCluster extends GuestCluster {
      * @param directory the run's own
      * @throws IOException one of them does not answer, or they are no cluster; one line
      */
-    public ExistingCluster(Scenario scenario, Endpoints endpoints, Access access, Path directory) throws IOException {
+    public AttachedEtcd(Scenario scenario, Endpoints endpoints, Access access, Path directory) throws IOException {
+        super(endpoints, directory);
         this.hosts = scenario.cluster().hosts();
         this.filtersPackets = Endpoints.filtersPackets(scenario);
-        this.endpoints = endpoints;
         this.kept = scenario.expectedRunTime().multipliedBy(2).plus(KEPT_LONGER);
         long lease = (1L << 60) + (new SecureRandom().nextLong(1L << (60 - LEASE_BITS)) << LEASE_BITS);
         this.prefix = "minos/run-" + LocalDateTime.now().format(STAMP) + "-" + Long.toHexString(lease >>> LEASE_BITS) + "/";
@@ -117,26 +111,32 @@ public class ExistingCluster extends GuestCluster {
                 login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
             }
             members = new ExistingMembers(connector, mix.own(), endpoints);
-            proxies = ClientProxies.open(scenario, nodes(), node -> StoreUrls.address(endpoints.url(node)));
-            capabilities = proxies.stackOn(
-                    capabilities(directory.resolve("commands"), Long.toHexString(lease >>> LEASE_BITS)));
+            openProxies(scenario);
+            capabilities = findHosts(Long.toHexString(lease >>> LEASE_BITS));
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
+    @Override
+    protected final InetSocketAddress address(String node) {
+        URI url = endpoints.url(node);
+        int port = url.getPort() >= 0 ? url.getPort() : url.getScheme().equals("https") ? 443 : 80;
+        return InetSocketAddress.createUnresolved(super.address(node).getHostString(), port);
+    }
+
     private EtcdClient client(String node, Duration timeout) {
-        return connector.client(mix.own(), endpoints.url(node).toString(), timeout);
+        return connector.client(mix.own(), url(node), timeout);
     }
 
     /** @param run a name that no other run has on the members' hosts */
-    private Capabilities capabilities(Path commandOutputs, String run) throws IOException {
+    private Capabilities findHosts(String run) throws IOException {
         List<HostedNode> hosted = hosts.isEmpty() ? List.of()
                 : MemberHosts.find(hosts.get(), members.peerUrls(), filtersPackets);
         Map<String, Host> machines = new HashMap<>();
         hosted.forEach(node -> machines.put(node.address().name(), node.host()));
-        Capabilities all = Capabilities.of(members.nodes(machines, commandOutputs))
+        Capabilities all = capabilities(machines, members::answers, _ -> true)
                 .with(LeaderQuery.class, () -> leadership().map(Leadership::node));
         if (hosted.isEmpty() || !filtersPackets) {
             return all;
@@ -151,16 +151,6 @@ public class ExistingCluster extends GuestCluster {
     @Override
     public Capabilities capabilities() {
         return capabilities;
-    }
-
-    @Override
-    public InetSocketAddress entrance(String node) {
-        return proxies.entrance(node).orElseGet(() -> StoreUrls.address(endpoints.url(node)));
-    }
-
-    @Override
-    public List<String> nodes() {
-        return endpoints.nodes();
     }
 
     @Override
@@ -180,16 +170,12 @@ public class ExistingCluster extends GuestCluster {
 
     @Override
     public Map<String, String> facts() {
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("target", STORE);
-        facts.put("targetVersion", members.versions().get(0));
+        Map<String, String> facts = facts(STORE, members.versions().getFirst());
         if (members.versions().size() > 1) {
             facts.put(Provenance.MIXED_VERSIONS, "true");
         }
-        facts.put("attached", endpoints.toString());
         facts.put(ClientMix.FACT, mix.describe());
-        network.ifPresent(hosts -> facts.put("network", hosts.describe()));
-        proxies.describe().ifPresent(words -> facts.merge("network", words, (peers, clients) -> peers + "; " + clients));
+        network.ifPresent(hosts -> facts.merge("network", hosts.describe(), (clients, peers) -> peers + "; " + clients));
         facts.put(RunKeys.FACT, prefix);
         facts.put(RevisionMonotonic.SHARED, "true");
         return facts;
@@ -203,8 +189,7 @@ public class ExistingCluster extends GuestCluster {
         }
         for (String node : nodes()) {
             serve(node, Operation.request(new Action.Read(OWN_PREFIX + node)));
-            var value = JsonNodeFactory.instance.objectNode().put("node", node).put("state", "ready").put("detail", endpoints.url(node).toString());
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null);
+            recordReady(recorder, node);
         }
         serve("n1", Operation.request(new LeaseAction.Grant(0, kept.toSeconds())));
         entered = true;
@@ -221,8 +206,8 @@ public class ExistingCluster extends GuestCluster {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        String url = proxies.entrance(node).map(proxy -> "http://" + proxy.getHostString() + ":" + proxy.getPort())
-                .orElseGet(() -> endpoints.url(node).toString());
+        String url = proxies().entrance(node).map(proxy -> "http://" + proxy.getHostString() + ":" + proxy.getPort())
+                .orElseGet(() -> url(node));
         return guest(mix.connect(connector, url, timeout));
     }
 
@@ -298,6 +283,6 @@ public class ExistingCluster extends GuestCluster {
             login.close();
         }
         connector.close();
-        proxies.close();
+        proxies().close();
     }
 }

@@ -1,10 +1,8 @@
 package io.minos.scenarios.cluster.attach;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.index.RunHeader;
@@ -15,12 +13,12 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.LeaderQuery;
-import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.threads.Deadline;
 import io.minos.nemesis.threads.Waits;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.cluster.node.StoreLeaders;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
@@ -50,17 +48,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An existing cluster of an {@link AttachableStore} or a user's store. Thread-safe. */
-public final class PlugInCluster extends GuestCluster {
+public final class AttachedStore extends AttachedCluster {
     /** A connection may break during the setup, and a replica takes a while to show what the setup has created. */
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
     private static final int ATTEMPTS_ON_ONE_NODE = 3;
@@ -71,12 +67,9 @@ public final class PlugInCluster extends GuestCluster {
     private static final boolean IN_POD = System.getenv("MINOS_IN_POD") != null;
 
     private final Scenario scenario;
-    private final Endpoints endpoints;
     private final StoreProgram program;
-    private final Path directory;
     private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new HashMap<>();
-    private final ClientProxies proxies;
     private final StoreNodes store;
     private final LeaderRedirect redirect;
     private final WorkloadProbes probes;
@@ -89,12 +82,11 @@ public final class PlugInCluster extends GuestCluster {
     private Optional<String> remains = Optional.empty();
 
     /** @param directory the run's own */
-    public PlugInCluster(Scenario scenario, Endpoints endpoints, StoreProgram program, Path directory)
+    public AttachedStore(Scenario scenario, Endpoints endpoints, StoreProgram program, Path directory)
             throws IOException {
+        super(endpoints, directory);
         this.scenario = scenario;
-        this.endpoints = endpoints;
         this.program = program;
-        this.directory = directory;
         program.refusal(scenario.cluster().flags()).ifPresent(why -> {
             throw new ScenarioException(why);
         });
@@ -125,20 +117,17 @@ public final class PlugInCluster extends GuestCluster {
         probes = new WorkloadProbes(scenario.workloads());
         store.useProbes(probes);
         redirect = new LeaderRedirect(nodes(), LeaderRedirect.REFUSED);
-        proxies = ClientProxies.open(scenario, nodes(), addresses::get);
+        openProxies(scenario);
     }
 
     @Override
-    public List<String> nodes() {
-        return endpoints.nodes();
+    protected InetSocketAddress address(String node) {
+        return Objects.requireNonNull(addresses.get(node));
     }
 
     @Override
     public Map<String, String> facts() {
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("target", program.name());
-        facts.put("targetVersion", program.version());
-        facts.put("attached", endpoints.toString());
+        Map<String, String> facts = facts(program.name(), program.version());
         keys.ifPresent(own -> facts.put(RunKeys.FACT, own.prefix()));
         if (ClusterShape.of(program).clientRouting()) {
             facts.put(RunHeader.CLIENT_ROUTING, "true");
@@ -146,7 +135,6 @@ public final class PlugInCluster extends GuestCluster {
         if (!ClusterShape.of(program).isStateless() && !ClusterShape.of(program).readsOwnCopies()) {
             facts.put(RunHeader.HIDDEN_COPIES, "true");
         }
-        proxies.describe().ifPresent(words -> facts.put("network", words));
         facts.putAll(store.facts());
         if (!imposed.isEmpty()) {
             facts.put(Caveats.IMPOSED_SETTINGS,
@@ -184,10 +172,7 @@ public final class PlugInCluster extends GuestCluster {
         if (answers(F.READ) && keys.isEmpty()) {
             requireRoomForClients();
         }
-        for (String node : nodes()) {
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, JsonNodeFactory.instance.objectNode()
-                    .put("node", node).put("state", "ready").put("detail", url(node)), null, null);
-        }
+        nodes().forEach(node -> recordReady(recorder, node));
     }
 
     /** If the load took the last connections that the store allows, Minos's own requests would report an outage. */
@@ -213,7 +198,8 @@ public final class PlugInCluster extends GuestCluster {
         }
     }
 
-    private String url(String node) {
+    @Override
+    protected String url(String node) {
         return keys.isEmpty() ? StoreUrls.decoded(endpoints.url(node)) : endpoints.url(node).getRawAuthority();
     }
 
@@ -242,7 +228,7 @@ public final class PlugInCluster extends GuestCluster {
     @Override
     public Store connect(String node, Duration timeout) {
         Map<String, InetSocketAddress> entrances = new LinkedHashMap<>(addresses);
-        entrances.replaceAll((one, own) -> proxies.entrance(one).orElse(own));
+        entrances.replaceAll((one, own) -> proxies().entrance(one).orElse(own));
         return connect(node, entrances, timeout);
     }
 
@@ -263,12 +249,7 @@ public final class PlugInCluster extends GuestCluster {
 
     @Override
     public Capabilities capabilities() {
-        return proxies.stackOn(Capabilities.of(new CommandTargets())).with(LeaderQuery.class, new StoreLeaders(store));
-    }
-
-    @Override
-    public InetSocketAddress entrance(String node) {
-        return proxies.entrance(node).orElseGet(() -> StoreUrls.address(endpoints.url(node)));
+        return capabilities(hosts, store::answers, store::answersAlone).with(LeaderQuery.class, new StoreLeaders(store));
     }
 
     /** A fault may just have been healed, so this keeps trying for a while. */
@@ -310,43 +291,6 @@ public final class PlugInCluster extends GuestCluster {
     public void close() {
         leave();
         store.close();
-        proxies.close();
-    }
-
-    private final class CommandTargets implements Nodes {
-        @Override
-        public List<String> nodes() {
-            return endpoints.nodes();
-        }
-
-        @Override
-        public boolean answers(String node, Duration deadline) {
-            return store.answers(node, deadline);
-        }
-
-        @Override
-        public boolean answersAlone(String node) {
-            return store.answersAlone(node);
-        }
-
-        @Override
-        public OptionalInt port(String node) {
-            return IntStream.of(addresses.get(node).getPort()).filter(port -> port > 0).findFirst();
-        }
-
-        @Override
-        public String host(String node) {
-            return addresses.get(node).getHostString();
-        }
-
-        @Override
-        public Host machine(String node) {
-            return Objects.requireNonNull(hosts.get(node), "the scenario names no host for " + node);
-        }
-
-        @Override
-        public Path commandOutputs() {
-            return directory.resolve("commands");
-        }
+        proxies().close();
     }
 }
