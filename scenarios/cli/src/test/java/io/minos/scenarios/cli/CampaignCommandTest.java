@@ -304,7 +304,7 @@ class CampaignCommandTest {
     void a_baseline_applies_to_runs_that_ended_before_it_was_written() throws Exception {
         endings.put("1-smoke-reference-1", Optional.of(Verdict.INVALID));
         assertThat(campaign(FIRST, "parts/first")).isEqualTo(1);
-        assertThat(file("parts/first/summary.md")).startsWith("# INVALID\n\n**1 new, 0 known. New: judgement/invalid");
+        assertThat(file("parts/first/summary.md")).startsWith("# INVALID\n\n**1 new, 0 known**\n\n- `judgement/invalid`");
         write(directory.resolve("known.yaml"),
                 "accepted: [{finding: judgement/invalid, reason: old}, {finding: lost-write, reason: old}]");
         baseline = BaselineFile.read(directory.resolve("known.yaml"));

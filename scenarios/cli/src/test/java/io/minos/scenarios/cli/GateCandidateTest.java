@@ -48,7 +48,7 @@ class GateCandidateTest extends GateFixture {
                 ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
                 "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.", "are met");
         assertThat(report("gate.md")).containsSubsequence("# SHIP\n", "etcd 3.6.17", "tested ", BUILD,
-                "| Scenario | kills | smoke |", "| fault kill | 8 | · |", "| check watch | 2 | 2 |", "Counted: 4 runs",
+                "| Scenario | kills | smoke |", "| check watch | 2 | 2 |", "| fault kill | 8 | · |", "Counted: 4 runs",
                 "last-year | INVALID |", "It tested etcd 3.4.23@");
         assertThat(json("gate.json").at("/candidates/0/sha256").asText()).isEqualTo(BUILD);
         assertThat(json("gate.json").path("runs").findValuesAsText("counted"))

@@ -17,6 +17,7 @@ import io.minos.reports.finding.Triage;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.os.FileTrees;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sweep.AbandonedRun;
 import java.io.IOException;

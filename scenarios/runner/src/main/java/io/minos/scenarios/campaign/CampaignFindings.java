@@ -2,11 +2,11 @@ package io.minos.scenarios.campaign;
 
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.Verdict;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.RunFinding;
 import io.minos.reports.finding.RunFindings;
 import io.minos.reports.finding.Triage;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.scenario.StoreTarget;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,10 +26,8 @@ final class CampaignFindings {
     CampaignRun judged(CampaignRun planned, Judgement judgement) {
         byRun.put(planned.name(), RunFindings.of(judgement));
         CampaignRun run = planned.judged(baseline.recordIn(judgement));
-        Verdict rest = baseline.verdict(judgement);
-        return rest == judgement.verdict() ? run
-                : run.countedAs(judgement.harnessFailures().isEmpty() ? Ending.valueOf(rest.name()) : Ending.FAILED,
-                        RunFindings.doubt(judgement).orElse(""));
+        Ending outcome = Ending.of(judgement, baseline);
+        return outcome == run.ending() ? run : run.countedAs(outcome, RunFindings.doubt(judgement).orElse(""));
     }
 
     /** Does the same for an INVALID run of which only the fingerprints are left. They are too little for a pass. */

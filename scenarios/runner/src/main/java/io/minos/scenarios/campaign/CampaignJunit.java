@@ -3,6 +3,7 @@ package io.minos.scenarios.campaign;
 import io.minos.reports.Reports;
 import io.minos.reports.document.Markup;
 import io.minos.reports.finding.Triage;
+import io.minos.scenarios.pool.Ending;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.gate.CampaignPlan.Slot;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.pool.Ending;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Headline;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.Violation;
+import io.minos.scenarios.pool.Ending;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -15,6 +15,7 @@ import io.minos.checker.judge.BoundedJson;
 import io.minos.reports.FileProblem;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageJson;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.shrink.RepeatRate;
 import io.minos.scenarios.shrink.regression.Repeats;
 import java.io.IOException;
@@ -100,8 +101,8 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     }
 
     private Ending worst(List<Ending> endings) {
-        Ending worst = Stream.concat(endings.stream(), missingShards().stream().map(any -> Ending.MISSING))
-                .max(Comparator.naturalOrder()).orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
+        Ending worst = Ending.worst(Stream.concat(endings.stream(), missingShards().stream().map(any -> Ending.MISSING)))
+                .orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
         boolean fewAreUnknown = isHunt() && !runs.isEmpty() && runs.stream().allMatch(run -> run.toConfirm().isEmpty())
                 && Collections.frequency(endings, Ending.UNKNOWN) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
         return worst == Ending.UNKNOWN && fewAreUnknown ? Ending.VALID : worst;

@@ -9,6 +9,7 @@ import io.minos.reports.document.Markup;
 import io.minos.reports.document.Table;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
+import io.minos.scenarios.pool.Ending;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

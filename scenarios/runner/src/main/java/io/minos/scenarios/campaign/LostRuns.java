@@ -1,6 +1,7 @@
 package io.minos.scenarios.campaign;
 
 import io.minos.reports.Reports;
+import io.minos.scenarios.pool.Ending;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

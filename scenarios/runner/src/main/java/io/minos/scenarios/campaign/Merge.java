@@ -8,6 +8,7 @@ import io.minos.reports.finding.Baseline;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.os.FileTrees;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sweep.AbandonedRun;
 import java.io.IOException;

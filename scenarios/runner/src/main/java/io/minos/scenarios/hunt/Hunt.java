@@ -1,6 +1,5 @@
 package io.minos.scenarios.hunt;
 
-import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.format.output.Artifacts;
 import io.minos.nemesis.threads.ProcessorMeter;
@@ -9,15 +8,14 @@ import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.Triage;
 import io.minos.scenarios.campaign.CampaignDirectory;
 import io.minos.scenarios.campaign.CampaignState;
-import io.minos.scenarios.campaign.Ending;
 import io.minos.scenarios.campaign.Shard;
 import io.minos.scenarios.campaign.Suite;
-import io.minos.scenarios.campaign.UntestedFaults;
 import io.minos.scenarios.cluster.capacity.FreeProcessors;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.hunt.draw.DrawnScenario;
 import io.minos.scenarios.os.FileTrees;
 import io.minos.scenarios.os.terminal.Brief;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.pool.PooledRun;
 import io.minos.scenarios.pool.RunOutcome;
 import io.minos.scenarios.pool.RunOutcome.Cancellation;
@@ -31,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +58,6 @@ public final class Hunt implements AutoCloseable {
     static final int FAILURES_IN_A_ROW_MAX = 3;
     /** A hunt with less time than this would hardly get to use its measurements. */
     private static final Duration MEASURED_FROM = Duration.ofMinutes(1);
-    /** The pause in which a calm compares the nodes is mostly shorter. */
-    private static final Duration WAITS_FROM = Duration.ofMillis(500);
-    /** Elections and restarts are over by then, also on a busy machine. */
-    private static final Duration STUCK_FROM = Duration.ofSeconds(15);
     /** Choosing a seed takes time, so without news the hunt decides only at every fourth call of its pool. */
     private static final int LOOKS_PER_TURN = 4;
 
@@ -168,11 +161,8 @@ public final class Hunt implements AutoCloseable {
             addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
             ShrinkOutput output = outcome.value().isPresent() ? outcome.value().get() : failed(outcome);
             directory.endShrinking(finding, ShrunkFinding.of(finding, sinceMark(), output, out));
-            tell(HuntText.ofShrinking(output), brief -> {
-                brief.gap().paragraph(HuntText.ofShrinking(output).getFirst());
-                output.files().forEach(brief::file);
-            });
-            status = HuntText.status(directory.state(), limits);
+            console.shrunk(output);
+            console.update(limits);
         }
 
         private ShrinkOutput failed(RunOutcome<?> outcome) throws IOException {
@@ -186,18 +176,13 @@ public final class Hunt implements AutoCloseable {
     /** Is set whenever a run begins, stops its nodes or ends. */
     private final AtomicBoolean hasNews = new AtomicBoolean(true);
     private final HuntRunner runner;
-    private final Consumer<String> console;
+    private final HuntConsole console;
     private final Timing timing;
     private final Baseline baseline;
     private final ProcessorMeter processors = new ProcessorMeter();
     private volatile HuntLimits limits;
     private volatile HuntClock clock;
     private volatile boolean stopped;
-    private volatile String status;
-    private volatile String counts = "";
-    private volatile String activity = "preparing";
-    /** Takes the place of the console for runs and the closing lines; null if the output has every line. */
-    private @Nullable Consumer<Consumer<Brief>> screen;
     private volatile List<String> findings = List.of();
     private final SeedOrder order;
     private final List<OpenRun> open = new ArrayList<>();
@@ -214,7 +199,7 @@ public final class Hunt implements AutoCloseable {
         this.directory = directory;
         this.runner = runner;
         this.limits = limits;
-        this.console = console;
+        this.console = new HuntConsole(directory, console);
         this.timing = timing;
         pool = new RunPool("hunt-run", timing.grace());
         HuntState hunt = directory.state();
@@ -223,7 +208,7 @@ public final class Hunt implements AutoCloseable {
         markNanos = timing.nanos().getAsLong();
         lookedNanos = markNanos;
         clock = new HuntClock(timing.nanos(), hunt.spent(), limits.time());
-        status = HuntText.status(hunt, limits);
+        this.console.update(limits);
     }
 
     /**
@@ -257,7 +242,7 @@ public final class Hunt implements AutoCloseable {
     public void extend() {
         limits = limits.longerBy(directory.state().spent());
         clock = new HuntClock(timing.nanos(), clock.spent(), limits.time());
-        status = HuntText.status(directory.state(), limits);
+        console.update(limits);
     }
 
     /**
@@ -309,40 +294,24 @@ public final class Hunt implements AutoCloseable {
 
     /** Returns one line with the runs an hour, the coverage and the findings. */
     public String status() {
-        return HuntText.time(clock.spent()) + status;
+        return HuntText.time(clock.spent()) + console.status();
     }
 
     /** Says what the hunt is doing. Any thread may ask. */
     public String activity() {
-        return activity;
+        return console.activity();
     }
 
     /** Returns the line of progress for a terminal. Any thread may ask. */
     public String briefStatus() {
-        return activity + counts + limits.time().filter(any -> !(foundNew && limits.failFast()))
+        return console.activity() + console.counts() + limits.time().filter(any -> !(foundNew && limits.failFast()))
                 .map(limit -> limit.minus(clock.spent()))
                 .map(left -> left.isNegative() ? ", ending" : ", " + HuntText.time(left) + " left").orElse("");
     }
 
     /** Shows only findings and the verdict, and on this screen. Call it before {@link #perform}, on the same thread. */
     public void beBrief(Consumer<Consumer<Brief>> terminal) {
-        screen = terminal;
-    }
-
-    private void tell(List<String> lines, Consumer<Brief> briefly) {
-        if (screen == null) {
-            lines.forEach(console);
-        } else {
-            screen.accept(briefly);
-        }
-    }
-
-    private void tell(HuntedRun run, Duration took) {
-        HuntState after = directory.state();
-        Optional<Judgement> withNews = HuntText.newFindings(run, after).isEmpty() ? Optional.empty()
-                : directory.judgement(run.seed());
-        tell(HuntText.ofRun(run, withNews, took, after, directory.path()),
-                brief -> BriefHunt.ofRun(brief, run, directory.judgement(run.seed()), after, directory.path()));
+        console.beBrief(terminal);
     }
 
     private void describeActivity() {
@@ -354,8 +323,7 @@ public final class Hunt implements AutoCloseable {
             doing.add(open.stream().map(run -> run.scenario.flatMap(DrawnScenario::profile).orElse("a scenario"))
                     .distinct().collect(Collectors.joining(" and ", "trying ", "")));
         }
-        activity = String.join(", ", doing);
-        counts = HuntText.counts(directory.state());
+        console.setActivity(doing);
     }
 
     private DrawnScenario stored(long seed, Optional<String> profile) throws IOException {
@@ -372,35 +340,28 @@ public final class Hunt implements AutoCloseable {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be positive: " + jobs);
         }
-        return perform(OptionalInt.of(jobs), FreeProcessors.ofThisMachine(0, console));
+        return perform(OptionalInt.of(jobs), FreeProcessors.ofThisMachine(0, console::say));
     }
 
     /** Does the same with as many clusters as the free processors and the memory allow. */
     public HuntResult performOnFreeProcessors() throws IOException, InterruptedException {
-        return perform(OptionalInt.empty(), FreeProcessors.ofThisMachine(0, console));
+        return perform(OptionalInt.empty(), FreeProcessors.ofThisMachine(0, console::say));
     }
 
     HuntResult perform(OptionalInt jobs, FreeProcessors machine) throws IOException, InterruptedException {
-        return perform(running -> allows(running, jobs, machine));
+        var admission = new HuntAdmission(jobs, machine, runner);
+        return perform(running -> admission.allows(running, waited()));
     }
 
-    /** Returns whether a cluster may start beside so many others. */
-    private boolean allows(int running, OptionalInt jobs, FreeProcessors machine) {
-        if (jobs.isPresent() && (running < jobs.getAsInt() || jobs.getAsInt() == 1)) return running < jobs.getAsInt();
-        if (jobs.isEmpty() && !runner.mayShareMachine()) return running == 0;
-        // A number that the user has given is exceeded only for a stuck cluster.
-        List<Duration> waits = waits(jobs.isPresent() ? STUCK_FROM : WAITS_FROM);
-        if (!waits.isEmpty() && running - waits.size() < jobs.orElse(1)) {
-            return machine.allowsReplacement(running, waits.size(), Collections.min(waits).compareTo(STUCK_FROM) >= 0);
-        }
-        return jobs.isEmpty() && machine.allows(running, waits.size());
-    }
-
-    /** Returns the times of the runs that only wait. An only run that is overdue may hang without saying so. */
-    private List<Duration> waits(Duration from) {
+    /** Returns how long each run with nodes has only waited. An only run that is overdue may hang without saying so. */
+    private List<Duration> waited() {
         List<OpenRun> running = open.stream().filter(run -> run.hasNodes).toList();
-        return running.stream().map(run -> running.size() == 1 && isOverdue(run) ? STUCK_FROM : runner.waitingTime(run.seed))
-                .filter(waited -> waited.compareTo(from) >= 0).toList();
+        return running.stream().map(run -> running.size() == 1 && isOverdue(run) ? HuntAdmission.STUCK_FROM
+                : runner.waitingTime(run.seed)).toList();
+    }
+
+    private int waitingRuns() {
+        return HuntAdmission.atLeast(HuntAdmission.WAITS_FROM, waited()).size();
     }
 
     private boolean isOverdue(OpenRun run) {
@@ -417,9 +378,8 @@ public final class Hunt implements AutoCloseable {
                 directory.end(seed, Optional.of(stored(seed, runner.draw(seed).profile())), Duration.ZERO,
                         limits.keepHistories());
             }
-            console.accept(HuntText.opening(directory.state(), directory.path()));
-            UntestedFaults.onThisMachine(directory.state().subject().machineLacks()).forEach(console);
-            status = HuntText.status(directory.state(), limits);
+            console.begin();
+            console.update(limits);
             directory.replaceEffort(directory.state().effort().plus(HuntEffort.outsideRuns(sinceMark())));
             pool.drain(new Source(jobs));
             directory.markRunning(false);
@@ -437,8 +397,8 @@ public final class Hunt implements AutoCloseable {
     }
 
     private HuntResult close(String why) {
-        tell(List.of(), brief -> BriefHunt.closing(brief, directory.lead(), why));
-        return HuntResult.of(directory.lead(), why);
+        console.close(why);
+        return HuntResult.of(directory.state());
     }
 
     private boolean isStopped() {
@@ -465,14 +425,14 @@ public final class Hunt implements AutoCloseable {
         @Override
         public Optional<PooledRun<?>> next(int running) throws IOException {
             lookAtLoad();
-            if (!hasNews.getAndSet(false) && ++looks < LOOKS_PER_TURN && waits(WAITS_FROM).size() <= waiting) {
+            if (!hasNews.getAndSet(false) && ++looks < LOOKS_PER_TURN && waitingRuns() <= waiting) {
                 return Optional.empty();
             }
             Optional<PooledRun<?>> next = choose();
             if (next.isPresent()) hasNews.set(true);
             if (next.isPresent() || running > 0) describeActivity();
             looks = 0;
-            waiting = waits(WAITS_FROM).size();
+            waiting = waitingRuns();
             return next;
         }
 
@@ -594,13 +554,13 @@ public final class Hunt implements AutoCloseable {
                 .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()
                         && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(isCut)) {
             drop(run);
-            console.accept("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
+            console.say("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
             return;
         }
         HuntedRun recorded = directory.end(run.seed, run.scenario, sinceMark(), limits.keepHistories());
         HuntState after = directory.state();
-        tell(recorded, since(run.startNanos));
-        status = HuntText.status(after, limits);
+        console.ended(recorded, since(run.startNanos));
+        console.update(limits);
         failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
         boolean isNew = !HuntText.newFindings(recorded, after).isEmpty();
         order.ended(run.seed, isNew);
@@ -629,7 +589,7 @@ public final class Hunt implements AutoCloseable {
 
     private OpenShrinking shrink(Duration budget) throws IOException {
         HuntFinding finding = directory.state().unshrunk().getFirst();
-        tell(List.of(HuntText.shrinking(finding, budget)), brief -> { });
+        console.shrinking(finding, budget);
         shrinking = new OpenShrinking(finding, budget);
         return shrinking;
     }

@@ -8,8 +8,8 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.campaign.CampaignDirectory;
 import io.minos.scenarios.campaign.CampaignRun;
-import io.minos.scenarios.campaign.Ending;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.shrink.ShrinkResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,17 +123,5 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
 
     private String path(String inside) {
         return NextCommands.quoted(directory.resolve(inside).toString());
-    }
-
-    List<String> console() {
-        List<String> lines = new ArrayList<>();
-        for (Point point : points()) {
-            if (!point.label().isEmpty()) lines.add(point.label() + ". " + point.sentence());
-            if (!point.command().isEmpty()) {
-                lines.add((point.label().isEmpty() ? "" : HuntText.INDENT) + point.purpose() + ":");
-                lines.add(HuntText.INDENT + point.command());
-            }
-        }
-        return lines;
     }
 }

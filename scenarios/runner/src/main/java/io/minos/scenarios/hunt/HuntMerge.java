@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** Adds the shrunk findings and the hunt's page to a directory in which {@link Merge} has joined the runs of hunts. */
 public final class HuntMerge {
@@ -50,8 +51,8 @@ public final class HuntMerge {
     }
 
     /** @param baseline applies to all runs, whichever baseline their own hunts had */
-    public static HuntResult complete(Path out, CampaignState joined, List<Path> directories, Baseline baseline)
-            throws IOException {
+    public static HuntResult complete(Path out, CampaignState joined, List<Path> directories, Baseline baseline,
+            Consumer<String> console) throws IOException {
         Map<Path, Origin> hunts = new LinkedHashMap<>();
         for (Path hunt : huntsBelow(directories)) {
             Origin origin = HuntJson.origin(hunt);
@@ -68,7 +69,8 @@ public final class HuntMerge {
                 baseline)) {
             directory.replaceEffort(hunts.values().stream().map(Origin::effortSoFar)
                     .reduce(HuntEffort.NONE, HuntEffort::plus));
-            return HuntResult.of(directory.lead(), "The hunts are joined.");
+            new HuntConsole(directory, console).close("The hunts are joined.");
+            return HuntResult.of(directory.state());
         }
     }
 

@@ -8,7 +8,7 @@ import io.minos.reports.finding.RunFinding;
 import io.minos.reports.finding.Triage;
 import io.minos.scenarios.campaign.CampaignDirectory;
 import io.minos.scenarios.campaign.CampaignRun;
-import io.minos.scenarios.campaign.Ending;
+import io.minos.scenarios.pool.Ending;
 import java.util.List;
 import java.util.Optional;
 

@@ -497,7 +497,6 @@ public final class DrawnRuns implements HuntRunner {
 
     private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
             PrintWriter terminal) throws IOException, InterruptedException {
-        HuntResult result;
         HuntSubject store = described();
         previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(terminal::println);
         requireSameBuild(directory, store, terminal);
@@ -517,10 +516,8 @@ public final class DrawnRuns implements HuntRunner {
             huntDirectory = directory;
             notices = terminal::println;
             prepare(hunt, store, limits, directory, terminal);
-            result = jobs.isEmpty() ? hunt.performOnFreeProcessors() : hunt.perform(jobs.getAsInt());
+            return jobs.isEmpty() ? hunt.performOnFreeProcessors() : hunt.perform(jobs.getAsInt());
         }
-        result.lines().forEach(line -> Screen.detail(terminal, line));
-        return result;
     }
 
     /** The verdict of a hunt, with and without the findings that its baseline accepts. */
@@ -552,10 +549,5 @@ public final class DrawnRuns implements HuntRunner {
         Duration each = environment.hold().isPresent() ? Duration.ZERO : shrink; // No trial of a shrink may be held.
         return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, each, failFast)
                 : new HuntLimits(time, runs, each, failFast);
-    }
-
-    public static int concluded(HuntResult result, PrintWriter terminal) {
-        result.lines().forEach(terminal::println);
-        return result.exitCode();
     }
 }

@@ -3,8 +3,8 @@ package io.minos.scenarios.launch;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.scenarios.cluster.attach.Access;
-import io.minos.scenarios.cluster.attach.PlugInCluster;
-import io.minos.scenarios.cluster.attach.etcd.ExistingCluster;
+import io.minos.scenarios.cluster.attach.AttachedStore;
+import io.minos.scenarios.cluster.attach.etcd.AttachedEtcd;
 import io.minos.scenarios.launch.console.FailureLog;
 import io.minos.scenarios.launch.console.RunLine;
 import io.minos.scenarios.run.RunSpec;
@@ -306,16 +306,16 @@ public final class RunPlanner {
         // The store has now seen the cluster, on whose settings its guarantees may depend.
         Plan whole = whole(source, () -> plugIn.map(store -> Plan.of(chosen, endpoints, store, asksHosts()))
                 .orElseGet(() -> Plan.of(chosen, endpoints, asksHosts())));
-        String store = plugIn.map(StoreProgram::name).orElse(ExistingCluster.STORE);
+        String store = plugIn.map(StoreProgram::name).orElse(AttachedEtcd.STORE);
         return planned(source, whole, 1, (plan, spec) ->
                 new AttachedRun(environment, plan, store, opener(plan.scenario(), endpoints, way), spec));
     }
 
     private AttachedRun.Opener opener(Scenario planned, Endpoints endpoints, ClusterAttachment way) {
         return plugIn(endpoints, planned.cluster().flags()).<AttachedRun.Opener>map(
-                store -> directory -> new PlugInCluster(planned, endpoints, store, directory)).orElseGet(() -> {
+                store -> directory -> new AttachedStore(planned, endpoints, store, directory)).orElseGet(() -> {
                     Access access = way.access();
-                    return directory -> new ExistingCluster(planned, endpoints, access, directory);
+                    return directory -> new AttachedEtcd(planned, endpoints, access, directory);
                 });
     }
 

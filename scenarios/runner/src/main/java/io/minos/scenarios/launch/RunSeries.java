@@ -17,11 +17,11 @@ import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
 import io.minos.reports.summary.CommandSummary;
 import io.minos.scenarios.campaign.Suite;
-import io.minos.scenarios.launch.console.ExitCodes;
 import io.minos.scenarios.launch.console.FailureLog;
 import io.minos.scenarios.launch.console.ProgressLine;
 import io.minos.scenarios.launch.console.Screen;
 import io.minos.scenarios.os.terminal.PlainText;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.pool.PooledRun;
 import io.minos.scenarios.pool.RunOutcome;
 import io.minos.scenarios.pool.RunPool;
@@ -44,7 +44,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,13 +56,11 @@ import org.jspecify.annotations.Nullable;
 /** Several runs with one verdict at the end. One that fails does not keep the others from running. */
 public final class RunSeries {
     /**
-     * @param verdict null: Minos itself failed
-     * @param exitCode without the findings that the baseline accepts
+     * @param outcome the ending without the findings that the baseline accepts
      * @param checks the names of those that kept it from being VALID
      * @param position among the planned runs
      */
-    private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks, int position,
-            String reason) {}
+    private record Ended(Ending ending, Ending outcome, Path directory, String checks, int position, String reason) {}
 
     /** A run beside others prints its output when it ends, so that it is not mixed with another's. */
     private final class Open implements PooledRun<Judgement> {
@@ -136,7 +133,7 @@ public final class RunSeries {
 
     /** @param yes whether the first INVALID ends the series */
     public RunSeries failFast(boolean yes) {
-        endsSeries = run -> yes && run.exitCode() == Verdict.INVALID.exitCode();
+        endsSeries = run -> yes && run.outcome() == Ending.INVALID;
         endedBy = "by --fail-fast";
         return this;
     }
@@ -156,7 +153,7 @@ public final class RunSeries {
 
     /** Ends the series as Maelstrom's {@code --test-count} does. */
     public RunSeries untilOneIsNotValid() {
-        endsSeries = run -> run.verdict() != Verdict.VALID;
+        endsSeries = run -> run.ending() != Ending.VALID;
         endedBy = "after a run that was not valid";
         return this;
     }
@@ -284,7 +281,7 @@ public final class RunSeries {
             }
             baseline = Baseline.recordedIn(judgement);
             findings.put(String.valueOf(directory.getFileName()), RunFindings.of(judgement));
-            return Optional.of(new Ended(judgement.failed() ? null : judgement.verdict(), baseline.exitCode(judgement), directory, judgement.checks().stream()
+            return Optional.of(new Ended(Ending.of(judgement), Ending.of(judgement, baseline), directory, judgement.checks().stream()
                     .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")),
                     position, TriageText.outcome(judgement).orElseGet(() -> Headline.of(judgement).sentence())));
         } catch (ScenarioException e) {
@@ -297,7 +294,7 @@ public final class RunSeries {
                 endAfterFault(true);
             }
             return Optional.of(
-                    new Ended(null, ExitCodes.HARNESS_FAILED, directory, "", position, FailureLog.complaint(e)));
+                    new Ended(Ending.FAILED, Ending.FAILED, directory, "", position, FailureLog.complaint(e)));
         }
     }
 
@@ -314,28 +311,23 @@ public final class RunSeries {
                         .anyMatch(fault -> fault.has(FaultTrait.RUNS_COMMAND) && fault.warning().isPresent());
     }
 
-    /** The exit code: an INVALID counts before a failure of ours, since it stands whatever became of the others. */
+    /** An INVALID counts before a failure of Minos, since it stands whatever became of the other runs. */
     public int exitCode() {
-        if (ended.stream().anyMatch(run -> run.exitCode() == Verdict.INVALID.exitCode())) {
-            return Verdict.INVALID.exitCode();
-        }
-        return ended.stream().mapToInt(Ended::exitCode).max().orElse(Verdict.UNKNOWN.exitCode());
+        return Ending.worst(ended.stream().map(Ended::outcome)).orElse(Ending.UNKNOWN).exitCode();
     }
 
     /** Returns whether Minos failed in one of the runs. */
     public boolean hasFailed() {
-        return ended.stream().anyMatch(run -> run.verdict() == null);
+        return count(Ending.FAILED) > 0;
     }
 
-    private long count(@Nullable Verdict verdict) {
-        return ended.stream().filter(run -> run.verdict() == verdict).count();
+    private long count(Ending ending) {
+        return ended.stream().filter(run -> run.ending() == ending).count();
     }
 
     private String word() {
-        Verdict worst = ended.stream().flatMap(run -> Stream.ofNullable(run.verdict())).reduce(Verdict::and)
-                .orElse(Verdict.UNKNOWN);
-        if (reached() < runs.size()) worst = worst.and(Verdict.UNKNOWN);
-        return hasFailed() && worst != Verdict.INVALID ? "FAILED" : worst.name();
+        Stream<Ending> unfinished = Stream.of(Ending.UNKNOWN).filter(_ -> reached() < runs.size());
+        return Ending.worst(Stream.concat(ended.stream().map(Ended::ending), unfinished)).orElse(Ending.UNKNOWN).name();
     }
 
     /** Returns how many of the planned runs have ended, or have been skipped. */
@@ -346,8 +338,8 @@ public final class RunSeries {
     private String tally() {
         int reached = reached();
         return String.format(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
-                count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))
-                + (hasFailed() ? ", " + count(null) + " failed" : "")
+                count(Ending.VALID), count(Ending.INVALID), count(Ending.UNKNOWN))
+                + (hasFailed() ? ", " + count(Ending.FAILED) + " failed" : "")
                 + (late == 0 ? "" : "; " + late + " did not fit into the budget")
                 + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy)
                 + (reached == runs.size() ? "" : "; " + (runs.size() - reached) + " did not finish");
@@ -365,7 +357,7 @@ public final class RunSeries {
             String name = subject + " run " + numbers.merge(subject, 1, Integer::sum);
             Ended run = byPosition.get(i);
             if (run != null) {
-                summary.add(name, Objects.toString(run.verdict(), "FAILED"), run.exitCode(), run.reason(),
+                summary.add(name, run.ending().name(), run.outcome().exitCode(), run.reason(),
                         run.directory().resolve(Reports.HTML));
             } else if (reached() == runs.size()) {
                 summary.skip(name, "The series ended without this run.");
@@ -380,7 +372,7 @@ public final class RunSeries {
         summarize(warning -> terminal.println("minos: " + PlainText.line(warning)));
         Screen.detail(terminal, "");
         for (Ended run : ended) {
-            Screen.detail(terminal, String.format(Locale.ROOT, "%-8s %s%s", run.verdict() == null ? "FAILED" : run.verdict(),
+            Screen.detail(terminal, String.format(Locale.ROOT, "%-8s %s%s", run.ending(),
                     run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks()));
         }
         terminal.println();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -75,8 +75,7 @@ abstract class HuntFixture {
     int hunt(HuntLimits limits) throws IOException, InterruptedException {
         try (Hunt hunt = open(limits)) {
             HuntResult result = hunt.perform(1);
-            console.addAll(result.lines());
-            return result.exitCode();
+                return result.exitCode();
         }
     }
 

@@ -25,7 +25,7 @@ class HuntLeadTest extends HuntFixture {
         console.clear();
         try (Hunt hunt = open(limits)) {
             hunt.offer("minos hunt --out hunt", "");
-            console.addAll(hunt.perform(1).lines());
+            hunt.perform(1);
         }
     }
 

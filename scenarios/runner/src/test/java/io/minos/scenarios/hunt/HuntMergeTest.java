@@ -9,6 +9,7 @@ import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Timeout;
 /** Merging the shards of a hunt. */
 @Timeout(120)
 class HuntMergeTest extends HuntFixture {
+    private final List<String> merged = new ArrayList<>();
+
     @Test
     void merged_shards_have_all_runs_findings_and_time_once() throws Exception {
         runner.behaviours.put(1L, violating("gap"));
@@ -34,7 +37,7 @@ class HuntMergeTest extends HuntFixture {
         HuntResult result = merge(root.resolve("shards"));
 
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.lines()).contains("not counted: Shard 3/3 is missing.");
+        assertThat(merged).anyMatch(line -> line.endsWith("Not counted: Shard 3/3 is missing."));
         assertThat(json().path("findings")).hasSize(1);
         assertThat(json().at("/findings/0/runs")).hasSize(2);
         assertThat(json().at("/findings/0/shrunk/files/draft").asText()).isEqualTo("draft.md");
@@ -55,7 +58,8 @@ class HuntMergeTest extends HuntFixture {
             assertThat(hunt(runs(1))).isZero();
         }
         out = root.resolve("half");
-        assertThat(merge(root.resolve("shards/2")).lines()).contains("MISSING: No run showed a violation, but the hunt lacks 1 shard.");
+        merge(root.resolve("shards/2"));
+        assertThat(merged).contains("MISSING: No run showed a violation, but the hunt lacks 1 shard.");
         assertThat(out.resolve("junit.xml")).content().contains("errors=\"1\"", "name=\"shard 1/2\"");
         shard = Shard.WHOLE;
         assertThat(hunt(runs(2))).as("resumed").isEqualTo(2);
@@ -64,7 +68,7 @@ class HuntMergeTest extends HuntFixture {
         assertThat(merge(root.resolve("half")).exitCode()).isEqualTo(2);
         HuntResult result = merge(root.resolve("shards/1"));
         assertThat(result.exitCode()).isZero();
-        assertThat(result.lines()).noneMatch(line -> line.contains("is missing"));
+        assertThat(merged).noneMatch(line -> line.contains("is missing"));
     }
 
     @Test
@@ -84,7 +88,8 @@ class HuntMergeTest extends HuntFixture {
     }
 
     private HuntResult merge(Path hunts) throws IOException {
-        return HuntMerge.complete(out, Merge.into(out, List.of(hunts)), List.of(hunts), baseline);
+        merged.clear();
+        return HuntMerge.complete(out, Merge.into(out, List.of(hunts)), List.of(hunts), baseline, merged::add);
     }
 
     @Test
@@ -104,7 +109,8 @@ class HuntMergeTest extends HuntFixture {
 
         out = root.resolve("whole");
         String sentence = "Not possible in 2 of 3 runs: power-cut needs perl.";
-        assertThat(merge(root.resolve("shards")).lines()).contains(sentence);
+        merge(root.resolve("shards"));
+        assertThat(merged).anyMatch(line -> line.endsWith(sentence));
         assertThat(List.of("summary.md", "junit.xml", "hunt.html"))
                 .allSatisfy(file -> assertThat(out.resolve(file)).content().contains(sentence));
     }

@@ -523,7 +523,7 @@ class HuntTest extends HuntFixture {
 
         String sentence = "weaker guarantees: writes are not durable. 1 run had violations that these guarantees allow."
                 + " To demand more, give the scenario its own promises.";
-        assertThat(printed()).contains(sentence).containsOnlyOnce("excused violations");
+        assertThat(printed()).containsIgnoringWhitespaces(sentence).containsOnlyOnce("excused violations");
         assertThat(out.resolve("hunt.html")).content().contains(sentence);
         assertThat(json().path("excused")).map(JsonNode::asText).containsExactly("runs/hunt-2");
     }

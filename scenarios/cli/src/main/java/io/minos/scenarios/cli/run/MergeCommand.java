@@ -8,7 +8,6 @@ import io.minos.scenarios.cli.common.BaselineOption;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.hunt.HuntMerge;
 import io.minos.scenarios.launch.CampaignRuns;
-import io.minos.scenarios.launch.DrawnRuns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class MergeCommand extends Subcommand {
         HuntMerge.requireMergeable(directories);
         CampaignState joined = Merge.into(out, directories);
         if (joined.isHunt()) {
-            return DrawnRuns.concluded(HuntMerge.complete(out, joined, directories, accepted), terminal());
+            return HuntMerge.complete(out, joined, directories, accepted, terminal()::println).exitCode();
         }
         try (var campaign = CampaignDirectory.open(out, joined, accepted)) {
             return CampaignRuns.concluded(campaign, out, terminal());

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A few lines for a person at a terminal, laid out for its width. Any text may be a store's, and comes out as
+ * What a command says, at one of two levels of detail: a few lines for a terminal, laid out for its width, or in full
+ * for a log, where no line is broken and details are added. Any text may be a store's, and comes out as
  * {@link PlainText} shows it. Nothing is ever cut off.
  */
 public final class Brief {
@@ -54,11 +56,33 @@ public final class Brief {
 
     private final int columns;
     private final boolean coloured;
+    private final boolean isFull;
     private final List<String> lines = new ArrayList<>();
 
     public Brief(int columns, boolean coloured) {
-        this.columns = Math.max(COLUMNS_MIN, Math.min(COLUMNS_MAX, columns));
+        this(Math.clamp(columns, COLUMNS_MIN, COLUMNS_MAX), coloured, false);
+    }
+
+    private Brief(int columns, boolean coloured, boolean isFull) {
+        this.columns = columns;
         this.coloured = coloured;
+        this.isFull = isFull;
+    }
+
+    /** Returns the lines that the author writes for a log. */
+    public static List<String> inFull(Consumer<Brief> author) {
+        var text = new Brief(Integer.MAX_VALUE, false, true);
+        author.accept(text);
+        return text.lines();
+    }
+
+    public boolean isFull() {
+        return isFull;
+    }
+
+    /** Adds a line that a terminal does without. */
+    public Brief detail(String line) {
+        return isFull ? paragraph(line) : this;
     }
 
     /** Adds a verdict such as {@code VALID} or {@code FAILED}, and the sentence that goes with it. */
@@ -134,7 +158,7 @@ public final class Brief {
      * @param source has all the sentences, such as "the report"
      */
     public Brief limits(List<Limit> limits, int linesAfter, String source) {
-        long room = PASS_LINES_MAX - linesAfter - lines.stream().dropWhile(String::isEmpty).count();
+        long room = isFull ? Long.MAX_VALUE : PASS_LINES_MAX - linesAfter - lines.stream().dropWhile(String::isEmpty).count();
         List<Limit> shown = new ArrayList<>(limits);
         List<Limit> longestFirst = limits.stream()
                 .sorted(Comparator.comparingInt(limit -> limit.topic().length() - limit.sentence().length())).toList();
@@ -156,7 +180,7 @@ public final class Brief {
     /** Adds the operations that contradict each other. Their drawing is skipped where the terminal would break it. */
     public Brief counterexample(Anomaly anomaly) {
         int room = columns - INDENT.length();
-        List<String> text = AnomalyText.of(anomaly, room);
+        List<String> text = AnomalyText.of(anomaly, isFull ? AnomalyText.WIDTH : room);
         if (text.isEmpty()) {
             return this;
         }
