@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.scenarios.gate.PolicyFile;
-import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
+import io.minos.scenarios.scenario.section.Abort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.scenarios.run.load.AbortWatch;
 import io.minos.scenarios.run.schedule.FaultScheduler;
-import io.minos.scenarios.scenario.Abort;
+import io.minos.scenarios.scenario.section.Abort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.measure.service.ServiceLimits;
+import io.minos.scenarios.scenario.section.Abort;
 
 /**
  * What a scenario states before it breaks anything.

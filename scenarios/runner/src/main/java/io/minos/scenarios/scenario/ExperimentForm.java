@@ -9,6 +9,7 @@ import io.minos.format.Mapping;
 import io.minos.format.Quantities;
 import io.minos.format.Section;
 import io.minos.format.Types;
+import io.minos.scenarios.scenario.section.Abort;
 import io.minos.scenarios.scenario.section.OutageKeys;
 import java.time.Duration;
 import java.util.List;

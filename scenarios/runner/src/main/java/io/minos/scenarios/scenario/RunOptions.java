@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.format.Quantities;
+import io.minos.scenarios.scenario.section.Rate;
 import io.minos.scenarios.scenario.section.ScenarioParameters;
 import java.time.Duration;
 import java.util.Collections;

@@ -19,6 +19,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.section.Episode;
+import io.minos.scenarios.scenario.section.Rate;
 import io.minos.scenarios.scenario.section.RetryPolicy;
 import io.minos.scenarios.scenario.section.StoreAge;
 import io.minos.scenarios.scenario.section.StormTable;

@@ -13,6 +13,7 @@ import io.minos.format.Types;
 import io.minos.format.ValueType;
 import io.minos.nemesis.disk.crash.CrashState;
 import io.minos.scenarios.scenario.section.Episode;
+import io.minos.scenarios.scenario.section.Rate;
 import io.minos.scenarios.scenario.section.RetryPolicy;
 import io.minos.scenarios.scenario.section.ScenarioParameters;
 import io.minos.scenarios.scenario.section.StoreAge;

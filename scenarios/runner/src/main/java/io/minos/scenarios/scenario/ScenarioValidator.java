@@ -15,6 +15,7 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.section.Episode;
 import io.minos.scenarios.scenario.section.EpisodeStep;
+import io.minos.scenarios.scenario.section.Rate;
 import io.minos.scenarios.store.Backends;
 import java.time.Duration;
 import java.util.ArrayList;

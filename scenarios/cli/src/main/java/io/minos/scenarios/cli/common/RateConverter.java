@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.common;
 
-import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.section.Rate;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -1,7 +1,7 @@
 package io.minos.scenarios.run.load;
 
 import io.minos.format.Quantities;
-import io.minos.scenarios.scenario.Abort;
+import io.minos.scenarios.scenario.section.Abort;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

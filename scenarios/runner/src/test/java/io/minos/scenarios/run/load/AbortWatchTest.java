@@ -3,7 +3,7 @@ package io.minos.scenarios.run.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.facts.ServiceErrors;
-import io.minos.scenarios.scenario.Abort;
+import io.minos.scenarios.scenario.section.Abort;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

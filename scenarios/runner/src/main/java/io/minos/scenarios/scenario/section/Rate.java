@@ -1,4 +1,4 @@
-package io.minos.scenarios.scenario;
+package io.minos.scenarios.scenario.section;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;

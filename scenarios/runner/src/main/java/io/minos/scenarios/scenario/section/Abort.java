@@ -1,4 +1,4 @@
-package io.minos.scenarios.scenario;
+package io.minos.scenarios.scenario.section;
 
 import io.minos.format.Quantities;
 import java.time.Duration;
