@@ -189,8 +189,12 @@
           <execution><id>lint-style</id><inherited>false</inherited><phase>verify</phase><goals><goal>run</goal></goals><configuration><skip>${lint.skip}</skip><target>
             <ant antfile="${project.basedir}/.ci/lint/lint.xml" target="style" inheritAll="false" inheritRefs="true"/>
           </target></configuration></execution>
+          <execution><id>format</id><inherited>false</inherited><goals><goal>run</goal></goals><configuration><target>
+            <ant antfile="${project.basedir}/.ci/lint/lint.xml" target="format" inheritAll="false" inheritRefs="true"/>
+          </target></configuration></execution>
         </executions>
         <dependencies>
+          <dependency><groupId>com.palantir.javaformat</groupId><artifactId>palantir-java-format</artifactId><version>2.103.0</version></dependency>
           <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.6.0</version></dependency>
         </dependencies>
       </plugin>

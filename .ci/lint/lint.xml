@@ -33,8 +33,42 @@ ${gone}</fail>
 ${added}</fail>
   </target>
 
+  <!-- The formatter reads only the files that have changed since it last passed. -->
+  <macrodef name="formatter">
+    <attribute name="options"/>
+    <attribute name="failure"/>
+    <sequential>
+      <touch file="target/formatting" mkdirs="true" verbose="false"/>
+      <apply executable="${java.home}/bin/java" dir="${basedir}" parallel="true" relative="true" skipemptyfilesets="true"
+          outputproperty="unformatted" resultproperty="layout">
+        <arg line="-XX:+UseSerialGC -Xms1500m -Xmn1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
+        <arg line="--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED"/>
+        <arg line="--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED"/>
+        <arg line="--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED"/>
+        <arg value="-cp"/><arg pathref="maven.plugin.classpath"/>
+        <arg line="com.palantir.javaformat.java.Main --palantir --skip-reflowing-long-strings @{options}"/>
+        <srcfile/>
+        <fileset dir="${basedir}" includes="*/src/*/java/**/*.java,*/*/src/*/java/**/*.java" excludes="examples/**" excludesfile="${older}">
+          <depend targetdir="target"><mergemapper to="formatted"/></depend>
+        </fileset>
+      </apply>
+      <fail message="@{failure}${line.separator}${unformatted}">
+        <condition><and><isset property="layout"/><not><equals arg1="${layout}" arg2="0"/></not></and></condition>
+      </fail>
+      <move file="target/formatting" tofile="target/formatted"/>
+    </sequential>
+  </macrodef>
+
+  <target name="format">
+    <formatter options="--replace" failure="The formatter cannot read these files."/>
+  </target>
+
+  <target name="layout" depends="first-list">
+    <formatter options="--dry-run --set-exit-if-changed" failure="These files are not formatted: run mvn -N antrun:run@format."/>
+  </target>
+
   <!-- In a JVM of its own. Its time goes into a few loops of the parser, so the optimizing compiler pays. -->
-  <target name="style" depends="first-list">
+  <target name="style" depends="layout">
     <apply executable="${java.home}/bin/java" dir="${basedir}" parallel="true" relative="true" skipemptyfilesets="true"
         outputproperty="findings" resultproperty="style">
       <arg line="-XX:+UseSerialGC -Xms1500m -Xmn1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
