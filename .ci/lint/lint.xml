@@ -33,12 +33,11 @@ ${gone}</fail>
 ${added}</fail>
   </target>
 
-  <!-- The formatter reads only the files that have changed since it last passed. -->
+  <!-- The formatter reads only the files that have changed since the layout last passed. A few files need it twice. -->
   <macrodef name="formatter">
     <attribute name="options"/>
     <attribute name="failure"/>
     <sequential>
-      <touch file="target/formatting" mkdirs="true" verbose="false"/>
       <apply executable="${java.home}/bin/java" dir="${basedir}" parallel="true" relative="true" skipemptyfilesets="true"
           outputproperty="unformatted" resultproperty="layout">
         <arg line="-XX:+UseSerialGC -Xms1500m -Xmn1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
@@ -55,7 +54,6 @@ ${added}</fail>
       <fail message="@{failure}${line.separator}${unformatted}">
         <condition><and><isset property="layout"/><not><equals arg1="${layout}" arg2="0"/></not></and></condition>
       </fail>
-      <move file="target/formatting" tofile="target/formatted"/>
     </sequential>
   </macrodef>
 
@@ -64,7 +62,9 @@ ${added}</fail>
   </target>
 
   <target name="layout" depends="first-list">
+    <touch file="target/formatting" mkdirs="true" verbose="false"/>
     <formatter options="--dry-run --set-exit-if-changed" failure="These files are not formatted: run mvn -N antrun:run@format."/>
+    <move file="target/formatting" tofile="target/formatted"/>
   </target>
 
   <!-- In a JVM of its own. Its time goes into a few loops of the parser, so the optimizing compiler pays. -->
